@@ -20,9 +20,11 @@ from weaviate.batch.results import ImportResult
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.uuid_ranges import END, divided
 from weaviate.exceptions import BatchError
-from weaviate.files.column_names import UUID_NAMES
+from weaviate.files.column_names import UUID_NAMES, name_key
 from weaviate.files.import_report import CompactCounter
+from weaviate.files.row_edits import RowEdits
 from weaviate.files.table_sources import ArrowSource
+from weaviate.files.tables import example_of
 from weaviate.types import printable
 from weaviate.version import install_command
 
@@ -45,6 +47,7 @@ if TYPE_CHECKING:
     from weaviate.data.arrow_columns import ArrowTable
     from weaviate.data.crud_data import ExportOptions
     from weaviate.files.import_report import UuidCounter
+    from weaviate.files.sources import FileOptions
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName
 
@@ -110,6 +113,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
     `uuid`: the column with the uuid, by default `id`. "content", the default for datasets without this column, derives
     the uuid from the row, so equal rows become one object.
     `vector`: the column with the vector. For named vectors, a dict with the column of each.
+    `columns`: the columns to store as properties. `rename`: the property of a column, or None to drop the column.
+    These four arguments also take the path of a nested value, such as "payload.city".
     `failed_rows`: a folder, or a URI such as "s3://bucket/failed", that all workers can write to. Rows that were not
     stored are saved there as Parquet files, with the reason in the column `_error`, and a warning replaces the error.
     """
@@ -125,6 +130,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
         uuid: str | None = None,
         vector: str | Mapping[str, str] | None = None,
         tenant: str | None = None,
+        columns: Sequence[str] | None = None,
+        rename: Mapping[str, str | None] | None = None,
         failed_rows: str | os.PathLike[str] | None = None,
     ) -> None:
         self._client = _check_pickling(client)
@@ -134,6 +141,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
         self._uuid = check_type(uuid, str | None, "uuid")  # a function could return another uuid each time
         self._vector: str | Mapping[str, str] | None = check_type(vector, str | Mapping | None, "vector")
         self._tenant = check_type(tenant, str | None, "tenant")
+        self._columns = None if columns is None else list(columns)
+        self._rename = dict(rename or {})
         self._failed_rows = None if failed_rows is None else _absolute(os.fspath(failed_rows))
         self._counts_name = f"weaviate-import-{random_uuid()}"
         self._counts: Any = None
@@ -143,11 +152,11 @@ class WeaviateDatasink(Datasink[ImportResult]):
         return f"{type(self).__name__}({self._client!r}, {self._class_name!r})"
 
     def on_write_start(self, schema: Any = None) -> None:
-        """Check that the dataset has the uuid and vector columns, and start the actor that counts uuids."""
+        """Check that the dataset has the columns that the arguments name, and start the actor that counts uuids."""
         columns: list[str] = [] if schema is None else schema.names
-        vectors = self._vector.values() if isinstance(self._vector, Mapping) else [self._vector]
-        for argument, column in (("uuid", self._uuid), *(("vector", name) for name in vectors)):
-            if columns and column not in {None, CONTENT, *columns}:
+        for argument, column in self._named_columns():
+            is_selected = argument == "columns" and name_key(column) in map(name_key, columns)
+            if columns and not (is_selected or _has_column(schema, column)):
                 raise ValueError(
                     f"{argument}={column!r} is not a column of the dataset, which has {', '.join(columns)}"
                 )
@@ -158,6 +167,17 @@ class WeaviateDatasink(Datasink[ImportResult]):
             here = strategies.NodeAffinitySchedulingStrategy(ray.get_runtime_context().get_node_id(), soft=True)
             actor = ray.remote(_SharedCounts).options(name=self._counts_name, num_cpus=0, scheduling_strategy=here)
             self._counts = actor.remote()
+
+    def _named_columns(self) -> list[tuple[str, str]]:
+        """Return each column or path that an argument names, after the name of that argument."""
+        vectors = self._vector.values() if isinstance(self._vector, Mapping) else [self._vector]
+        by_argument = {
+            "uuid": [] if self._uuid == CONTENT else [self._uuid],
+            "vector": vectors,
+            "columns": self._columns or [],
+            "rename": self._rename,
+        }
+        return [(argument, name) for argument, names in by_argument.items() for name in names if name is not None]
 
     def _counter(self, task: int) -> UuidCounter:
         if ray.is_initialized():
@@ -193,13 +213,17 @@ class WeaviateDatasink(Datasink[ImportResult]):
         return _combined(results)
 
     def _import(self, rows: ArrowTable, counter: UuidCounter) -> ImportResult:
-        column = self._uuid or next((name for name in UUID_NAMES if name in rows.column_names), CONTENT)
+        kept = [name for name in rows.column_names if self._rename.get(name, name) is not None]
+        column = self._uuid or next((name for name in UUID_NAMES if name in kept), CONTENT)
         uuid = CONTENT if column == CONTENT else self._uuid
         source: Any = ArrowSource(rows)
         source.counter, source.is_cut = counter, True
         source.share_inferred = (counter if isinstance(counter, _TaskCounter) else self._own_counts).share_inferred
-        if rows.num_rows and column != CONTENT and (empty := rows[column].null_count):
+        if rows.num_rows and column != CONTENT and (empty := _count_nulls(rows, column)):
             raise ValueError(f"{empty} of {rows.num_rows} rows have no uuid in the column {column!r}: remove them")
+        options: FileOptions = {}
+        if self._columns or self._rename:  # with any option, an import reads the class first
+            options = {"columns": self._columns, "rename": self._rename}
         with warnings.catch_warnings():
             warnings.simplefilter("ignore", UserWarning)  # `on_write_complete` reports the rows that were not stored
             return self._client.batch.import_objects(
@@ -209,6 +233,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
                 vector=self._vector,
                 tenant=self._tenant,
                 progress=False,
+                **options,
             )
 
     def _save(self, tables: Sequence[ArrowTable], name: str) -> None:
@@ -342,6 +367,29 @@ class WeaviateDatasource(Datasource):
             self._class_name, tenant=self._tenant, batch_size=1, after=uuid_text(uuid)
         )
         return next((uuid_number(item["id"]) for item in objects), None)
+
+
+def _has_column(schema: Any, name: str) -> bool:
+    """Return True if a dataset has this column or nested value. Only an Arrow struct lists its nested fields."""
+    if name in schema.names:
+        return True
+    arrow = optional_package("pyarrow")
+    edits = RowEdits([name])
+    for column, kind in zip(schema.names, schema.types, strict=True):
+        if not edits.has_path_into(column):
+            continue
+        if not isinstance(kind, arrow.StructType) or name in edits.edit_row({column: example_of(kind)}):
+            return True
+    return False
+
+
+def _count_nulls(rows: ArrowTable, name: str) -> int:
+    """Return the number of rows that have no value in a column, or at the path of a nested value."""
+    edits = RowEdits([name], table_columns=rows.column_names)
+    if not edits.paths:
+        return int(rows[name].null_count)
+    parents = rows.select([column for column in rows.column_names if edits.has_path_into(column)])
+    return sum(edits.edit_row(row).get(name) is None for row in parents.to_pylist(maps_as_pydicts="strict"))
 
 
 def _combined(results: Sequence[ImportResult]) -> ImportResult:

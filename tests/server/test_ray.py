@@ -9,6 +9,7 @@ import weaviate
 from tests.servers import NEWEST
 from weaviate import Tenant
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
+from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Ray has many, about its own code
 
@@ -41,3 +42,20 @@ def test_a_tenant_s_objects_are_written_and_read_by_tasks(weaviate_server):
         assert sum(block.num_rows for block in matches()) == 50
         assert list(nothing()) == []
         client.schema.delete_class("RayArticle")
+
+
+@pytest.mark.only(NEWEST)
+def test_a_task_chooses_columns_and_takes_nested_values(weaviate_server):
+    rows = pa.Table.from_pylist([{"notes": "x", "hit": {"key": "a", "title": "Tides", "v": [0.5, 1.0]}}])
+    with weaviate.Client(weaviate_server.url) as client:
+        sink = WeaviateDatasink(client, "RayHit", uuid="hit.key", vector="hit.v", columns=["hit.title"])
+
+        sink.on_write_start(rows.schema)
+        sink.write([rows], SimpleNamespace(task_idx=0))
+
+        (found,) = client.data_object.iterate("RayHit", include=["vector"])
+        assert (found["id"], found["properties"]) == (generate_uuid5("a", "RayHit"), {"title": "Tides"})
+        assert (found.get("vector") or found["vectors"]["default"]) == [0.5, 1.0]
+        with pytest.raises(ValueError, match=r"rename='hit\.titel' is not a column"):
+            WeaviateDatasink(client, "RayHit", rename={"hit.titel": None}).on_write_start(rows.schema)
+        client.schema.delete_class("RayHit")

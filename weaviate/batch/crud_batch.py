@@ -285,8 +285,10 @@ class Batch(BatchState[ThreadEngine]):
         `total`: the number of objects, for the progress bar.
         `objects_per_minute`: replaces the setting of `configure` for this import.
         `if_exists`: "skip" leaves out the rows whose uuid the class has. They are not sent and not embedded.
-        `options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,
-        `separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
+        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
+        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
+        `columns=["title"]` stores only these columns, and `rename={"salary": None}` drops one. `uuid`, `vector`,
+        `columns` and `rename` also take the path of a nested value, such as "_source.embedding".
         """
         from weaviate.files.bulk import BulkImport, import_objects
         from weaviate.files.import_plan import ImportRequest, uuid_source

@@ -115,7 +115,7 @@ def add_file_options(parser: argparse.ArgumentParser) -> None:
         metavar="OLD=NEW",
         action="append",
         default=[],
-        help="store the column OLD as the property NEW; can be repeated",
+        help="store the column or nested value OLD as the property NEW, or drop it with OLD=; can be repeated",
     )
     group.add_argument(
         "--detect-types",
@@ -123,7 +123,10 @@ def add_file_options(parser: argparse.ArgumentParser) -> None:
         help="find numbers, dates, booleans and lists in the columns of a CSV file that are no properties yet",
     )
     group.add_argument(
-        "--columns", metavar="NAMES", help="the names of the columns, such as title,price, if the file has none"
+        "--columns",
+        metavar="NAMES",
+        help="store only these columns or nested values, such as title,payload.city; "
+        "for a file without a header, the names of its columns",
     )
     group.add_argument("--encoding", metavar="NAME", help="encoding of a text, such as cp1252; default: UTF-8")
     group.add_argument("--separator", metavar="CHARACTER", help="what is between the cells of a CSV file")
@@ -157,7 +160,7 @@ def file_options(args: argparse.Namespace) -> FileOptions:
         raise UsageError(f"--rename must have the form OLD=NEW, {wrong[0]!r} was given")
     separator = {"tab": "\t", r"\t": "\t"}.get(args.separator, args.separator)
     return {
-        "rename": {old: new for old, _, new in pairs},
+        "rename": {old: new or None for old, _, new in pairs},
         "columns": None if args.columns is None else args.columns.split(","),
         "detect_types": args.detect_types,
         "encoding": args.encoding,

@@ -13,7 +13,7 @@ from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate.files.import_report import FileError, Note
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Collection, Mapping, Sequence
 
     from weaviate.types import JsonObject
 
@@ -77,6 +77,7 @@ class ColumnRoles:
     `uuid`: the column with the uuids, None for `id`, or "" for none. `vectors`: the column of each vector, or None for
     `vector` and `vectors.NAME`. `renamed`: the new names of columns. `in_python`: the properties of a typed class by
     their names in Python. `key`: the property that the user gave in place of the column `uuid`.
+    `selected`: the option `columns`, or None. `dropped`: the columns that `rename` maps to None.
     """
 
     uuid: str | None
@@ -84,6 +85,13 @@ class ColumnRoles:
     renamed: Mapping[str, str]
     in_python: Mapping[str, str] = field(default_factory=dict[str, str])
     key: PropertyKey | None = None
+    selected: Sequence[str] | None = None
+    dropped: Collection[str] = ()
+
+    def all_columns(self) -> list[str]:
+        """Return every column or path that an option names."""
+        key = [self.uuid] if self.uuid else []
+        return [*key, *(self.vectors or {}).values(), *(self.selected or ()), *self.renamed, *self.dropped]
 
     def resolved(self, names: Collection[str]) -> ColumnRoles:
         """Return the same with the names that the file has. Raises `FileError` for columns that it lacks."""
@@ -97,7 +105,8 @@ class ColumnRoles:
         vectors = self.vectors
         if vectors is not None:
             vectors = {name: _existing(names, column, "vector") for name, column in vectors.items()}
-        return ColumnRoles(uuid, vectors, renamed, self.in_python)
+        dropped = {_existing(names, name, "rename") for name in self.dropped}
+        return ColumnRoles(uuid, vectors, renamed, self.in_python, None, self.selected, dropped)
 
 
 def _existing(names: Collection[str], wanted: str, option: str) -> str:
@@ -113,14 +122,28 @@ class ColumnNames:
     """Maps names of columns to the uuid, a vector, or a property.
 
     In files, `ID` and `Vector` count like `id` and `vector`. Programs have always stored them as properties.
+    `nested`: the columns that were moved out of nested values. Their names are paths.
     """
 
     def __init__(
-        self, names: Collection[str], properties: Mapping[str, JsonObject], roles: ColumnRoles, *, is_file: bool
+        self,
+        names: Collection[str],
+        properties: Mapping[str, JsonObject],
+        roles: ColumnRoles,
+        nested: Collection[str] = (),
+        *,
+        is_file: bool,
     ) -> None:
         if roles.key:
             roles = replace(roles, uuid=roles.key.column(names, roles.renamed))
         self._roles = roles.resolved(names if is_file else ())
+        self._nested = nested
+        self._selected_keys = {
+            name_key(spelling)
+            for name in map(str, roles.selected or ())
+            for spelling in (name, roles.in_python.get(name, name))
+        }
+        names = [name for name in names if name not in self._roles.dropped]
         self._names, self._is_file = frozenset(names), is_file
         self.properties = properties
         self._known = {name_key(name): name for name in reversed(list(properties))}
@@ -152,7 +175,7 @@ class ColumnNames:
         if self._roles.vectors is not None:
             return [vector for vector, column in self._roles.vectors.items() if column == name]
         plain = name.removeprefix(f"{ABOUT}.")
-        if self.is_renamed(name):
+        if self.is_renamed(name) or name in self._roles.dropped:
             return []
         if plain.startswith(NAMED_VECTOR) and plain != NAMED_VECTOR:
             return [plain.removeprefix(NAMED_VECTOR)]
@@ -164,6 +187,18 @@ class ColumnNames:
     def is_renamed(self, name: str) -> bool:
         return name in self._roles.renamed
 
+    def is_dropped(self, name: str) -> bool:
+        """Return True if `rename` maps a column to None."""
+        return name in self._roles.dropped
+
+    def is_excluded(self, name: str) -> bool:
+        """Return True if `columns` or `rename` excludes a column from the properties. It may be a key or vector."""
+        if self.is_dropped(name):
+            return True
+        if not self._selected_keys or self.is_renamed(name):
+            return False
+        return name_key(name) not in self._selected_keys
+
     def is_free(self, name: str) -> bool:
         """Return True for a column that is not the key, not renamed, and no property of the class."""
         return name != self.uuid and not self.is_renamed(name) and self.property_of(name) not in self.properties
@@ -172,6 +207,8 @@ class ColumnNames:
         """Return the property that holds a column, or None if no property can have such a name."""
         if name in self._roles.renamed:
             return self._roles.renamed[name]
+        if name in self._nested:
+            name = name.rpartition(".")[2]
         found = property_name(name)
         if found in UUID_NAMES or (name == (self.uuid or self._id) and name.strip().lower() in UUID_NAMES):
             return KEPT_ID

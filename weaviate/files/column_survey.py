@@ -55,6 +55,8 @@ class ColumnSurvey:
         self.values: ValueType | None = None
         self.cells: CellSurvey | None = None
         self.strings: CellSurvey | None = None
+        self.detection: CellSurvey | None = None
+        """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
         self._has_strings = False
         self.repeats: RepeatedKeys | None = None
         """Set for a column `id` without uuids, if the class may have its rows."""
@@ -80,7 +82,7 @@ class ColumnSurvey:
 
     @property
     def _looks_at_each(self) -> bool:
-        return self._has_strings or self.repeats is not None
+        return self._has_strings or self.repeats is not None or self.detection is not None
 
     def add(self, values: Sequence[Any]) -> None:
         """Look at some values."""
@@ -97,6 +99,14 @@ class ColumnSurvey:
             self._has_strings = True
         if self.repeats:
             self.repeats.add(values)
+        if self.detection:
+            strings = [value for value in values if type(value) is str]
+            self.detection.add([0] * len(strings), strings)
+
+    def declare(self, example: Any) -> None:
+        """Take an example of the type that the schema of a table declares, for lists and fields without values."""
+        if self.values is not None:
+            self.values.declare(example)
 
     def add_cells(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Look at some cells of a CSV or Excel file."""

@@ -33,6 +33,8 @@ class ContentUuids:
             *(name for name in plan.columns if name.startswith("__") and is_pandas_index(name)),
         }
         self._names = _content_names(properties, is_file=plan.source.is_file)
+        self._plan = plan
+        self._unselected = [name for name in plan.columns if plan.is_unselected(name)]
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
         """Return the content of 0.3.0: the values as they are read from a file, or as a program gave them."""
@@ -46,13 +48,31 @@ class ContentUuids:
         """Return the uuid that a new object gets."""
         return content_uuid(content, self._class_name, self._tenant)
 
-    def others(self, row: JsonObject, content: JsonObject, names: Sequence[str], *, is_converted: bool) -> list[str]:
+    def others(
+        self, row: JsonObject, original: JsonObject, content: JsonObject, names: Sequence[str], *, is_converted: bool
+    ) -> list[str]:
         """Return the uuids that the row may have from a released version, or from the other `names` of its class."""
         uuids = [content_uuid(content, name, self._tenant) for name in names]
-        for other in self._older_contents(row, content, is_converted=is_converted):
+        contents = list(self._older_contents(row, content, is_converted=is_converted))
+        if not self._source.has_cells and (self._unselected or original is not row):
+            contents.append(self._content_without_options(row, original, content))
+        for other in contents:
             with suppress(*ROW_ERRORS):  # then no version stored it
                 uuids += [content_uuid(other, name, self._tenant) for name in (self._class_name, *names)]
         return uuids
+
+    def _content_without_options(self, row: JsonObject, original: JsonObject, content: JsonObject) -> JsonObject:
+        """Return the content in 0.5.0 and earlier, which ignored `columns`, `null` and paths for this source."""
+        plan = self._plan
+        edited = [name for name, value in original.items() if row.get(name) is not value]
+        moved = {self._properties.get(path) for path in plan.edits.found_paths}
+        older = {name: value for name, value in content.items() if name not in moved}
+        restored = {name: plan.names.property_of(name) for name in (*self._unselected, *edited)}
+        spellings = _content_names(restored, is_file=self._source.is_file)
+        for name, place in restored.items():
+            if place and original.get(name) is not None:
+                older[spellings.get(place, place)] = original[name]
+        return older
 
     def _older_contents(self, row: JsonObject, content: JsonObject, *, is_converted: bool) -> Iterator[JsonObject]:
         """Yield what released versions took for the content of a row, where that may be something else."""

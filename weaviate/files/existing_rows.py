@@ -46,7 +46,8 @@ class ExistingRows:
             part = read.part
             rows, lines, items = (list(compress(each, kept)) for each in (part.rows, part.lines, part.items))
             entries, repeats = list(compress(read.entries, kept)), list(compress(read.repeats, kept))
-            part = replace(part, rows=rows, lines=lines, items=items)
+            originals = list(compress(part.originals, kept))
+            part = replace(part, rows=rows, lines=lines, items=items, originals=originals)
             read = replace(read, part=part, entries=entries, repeats=repeats, numbers=[*compress(read.numbers, kept)])
         if read.entries:
             self._sent.setdefault(read.destination, CompactCounter()).add(_uuids(read))

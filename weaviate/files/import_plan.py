@@ -26,6 +26,7 @@ from weaviate.files.column_survey import CellSurvey, ColumnSurvey
 from weaviate.files.decimal_marks import DecimalMarks
 from weaviate.files.exported_schema import adapted
 from weaviate.files.import_report import FileError, RepeatedKeys
+from weaviate.files.row_edits import RowEdits
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS, FileOptions
 from weaviate.files.value_types import ValueType
 from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR, named_vectors
@@ -117,7 +118,12 @@ class ImportRequest:
         column = uuid.name if isinstance(uuid, PropertyKey) else "" if uuid == CONTENT or callable(uuid) else uuid
         vectors = dict[str, str]() if callable(vector) else {"": vector} if isinstance(vector, str) else vector
         in_python = self.row_names.in_python if self.row_names else {}
-        return ColumnRoles(column, vectors, self.options.get("rename") or {}, in_python, key)
+        rename = self.options.get("rename") or {}
+        renamed = {old: new for old, new in rename.items() if new is not None}
+        dropped = [old for old, new in rename.items() if new is None]
+        columns = self.options.get("columns")
+        selected = [] if columns is None else list(columns)
+        return ColumnRoles(column, vectors, renamed, in_python, key, selected or None, dropped)
 
 
 def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:
@@ -167,6 +173,10 @@ class ImportPlan:
         self.is_closed = request.patches and is_checked and found.definition is not None
         """True for an update that refuses the properties that the class lacks."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
+        if source.has_cells:  # cells have no nested values, and their source applies `null`
+            self.edits = RowEdits(())
+        else:
+            self.edits = RowEdits(request.roles.all_columns(), request.options.get("null"), source.names)
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
         self.use_class(found.definition)
@@ -181,11 +191,25 @@ class ImportPlan:
         self.names = self._column_names()
 
     def _names(self) -> Collection[str]:
-        return [name for name in list[object](self.columns or self.source.names) if isinstance(name, str)]
+        names = list[object](self.columns)
+        if not names and self.source.names:
+            names = [*self.source.names, *self.edits.paths]
+        return [name for name in names if isinstance(name, str)]
 
     def _column_names(self) -> ColumnNames:
         names = [name for name in self._names() if name not in self.refused_index]
-        return ColumnNames(names, self.properties, self.request.roles, is_file=self.source.is_file)
+        roles = self.request.roles
+        if names:  # a column is not in the rows any more if all of its nested values have moved
+            names += [name for name in roles.all_columns() if name not in names and self._has_lost_values(name)]
+        return ColumnNames(names, self.properties, roles, self.edits.found_paths, is_file=self.source.is_file)
+
+    def _has_lost_values(self, name: str) -> bool:
+        return any(path.startswith(f"{name}.") for path in self.edits.found_paths)
+
+    def survey(self) -> None:
+        """Read the source in advance, as far as that is possible, and survey the values of each column."""
+        self.source.edit_rows = self.edits.edit_rows
+        self.source.survey(self.edits.table_surveys(self.column) if self.source.names else self.column)
 
     def column(self, name: str) -> ColumnSurvey:
         """Return the survey of a column. It looks only for what the class does not tell."""
@@ -206,6 +230,8 @@ class ImportPlan:
                 )
             elif data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
                 column.strings = CellSurvey(name, data_type or "number", {}, is_key=is_key, is_sheet=False)
+            if data_type is None and self.request.options.get("detect_types") and not self.source.has_cells:
+                column.detection = CellSurvey(name, None, self.request.options, is_key=is_key, is_sheet=False)
             is_open = data_type in _MAY_HOLD_STRINGS and self.source.is_file and not self.source.has_cells
             if data_type is None or is_open or name in self.source.index:
                 column.values = ValueType(keeps_digits=self.source.is_file or is_key)
@@ -232,6 +258,8 @@ class ImportPlan:
 
     def _strings_of(self, name: str) -> CellSurvey | None:
         column = self.columns[name]
+        if self.names.is_excluded(name):
+            return None
         if column.strings is None or not self.properties:
             return column.cells
         target = self.names.property_of(name) or ""
@@ -246,6 +274,8 @@ class ImportPlan:
             check_names(kept, is_table=self.source.has_cells)
         elif self.source.names and (key := kept.get(self.names.uuid or "")):
             check_names({name: target for name, target in kept.items() if target == key}, is_table=True)
+        of_paths = {target for name, target in kept.items() if name in self.edits.found_paths}
+        check_names({name: target for name, target in kept.items() if target in of_paths}, is_table=True)
 
     def property_targets(self) -> dict[str, Target]:
         """Return the property of each column that has one."""
@@ -303,7 +333,10 @@ class ImportPlan:
         if name == ASSIGNED:
             return [Target(name, "uuid")]
         found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
-        if name.partition(".")[0] == ABOUT or name in self.refused_index or self.is_left_out(name):
+        is_metadata = name.partition(".")[0] == ABOUT and name not in self.edits.found_paths
+        if is_metadata or name in self.refused_index or self.is_left_out(name):
+            return found
+        if names.is_excluded(name) or (column.first is None and self.edits.has_path_into(name)):
             return found
         if self.request.patches and self._is_unused_key(name):
             return found
@@ -316,8 +349,15 @@ class ImportPlan:
         is_meant = self.request.patches or bool((self.definition or {}).get("vectorConfig"))
         if not (is_meant and name == "vectors" and self.request.vector is None and self.names.is_free(name)):
             return False
+        if self.names.is_dropped(name):
+            return False
         first = self.columns[name].first
         return first is None or is_named_vectors(first)
+
+    def is_unselected(self, name: str) -> bool:
+        """Return True for a column that is left out entirely because the option `columns` does not list it."""
+        is_used = bool(self.targets.get(name)) or name.startswith(ABOUT)
+        return self.names.is_excluded(name) and not self.names.is_dropped(name) and not is_used
 
     def is_twin(self, name: str) -> bool:
         """Return True for a column in which an export has the vector `default`, if the user takes another one."""

@@ -68,7 +68,7 @@ class ObjectSource(Source):
         for start in () if self.is_stream else range(0, len(self.objects), SURVEYED_ROWS):
             items = self.objects[start : start + SURVEYED_ROWS]
             rows = [item if is_plain_row(item) else self.row_of(item) for item in items]
-            if not survey_rows(rows, columns) and not isinstance(items[0], Mapping):
+            if not survey_rows(self.edit_rows(rows), columns) and not isinstance(items[0], Mapping):
                 return  # the class has all of their fields
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:

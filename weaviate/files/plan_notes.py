@@ -23,7 +23,7 @@ def notes_of(plan: ImportPlan) -> list[Note]:
     key = plan.names.uuid or ""
     is_expected = bool(plan.request.uuid) and key in kept and kept[key].name != KEPT_ID  # the user asked for it
     others = {name: target.name for name, target in kept.items() if name != key or is_expected}
-    others = omit(others, *plan.request.roles.in_python)
+    others = omit(others, *plan.request.roles.in_python, *plan.edits.found_paths)
     notes = [*plan.source.notes, *renaming_notes(others), *notes_on_index(plan)]
     if plan.derives_uuids and key in kept and not is_expected:
         text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
@@ -32,6 +32,8 @@ def notes_of(plan: ImportPlan) -> list[Note]:
         else:
             notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
     for name, column in plan.columns.items():
+        if plan.names.is_excluded(name):
+            continue
         if plan.is_left_out(name) and column.first is not None:
             text = f"{name} is the index of pandas, which is left out. To keep it"
             notes.append(Note(text, "rename", {name: "name"}))

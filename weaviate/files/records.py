@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,13 +19,15 @@ from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.sources import FileOptions as FileOptions  # noqa: PLC0414 - stubs of version 0.4.0 look here
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
+from weaviate.files.table_header import has_columns
 from weaviate.files.table_sources import ParquetSource
-from weaviate.types import is_object
+from weaviate.types import is_mapping, is_object
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
+    from weaviate.files.delimited_text import Layout
     from weaviate.files.sources import Columns
     from weaviate.files.table_header import Header
     from weaviate.types import JsonObject
@@ -69,6 +72,11 @@ def check_options(options: FileOptions) -> None:
         raise FileError(f"the order of day and month must be dmy or mdy, and not {order!r}", "date_order", "dmy")
     if (lines := options.get("skip_lines") or 0) < 0:
         raise FileError(f"the number of lines before the header must be 0 or more, and not {lines}", "skip_lines", 0)
+    rename: object = options.get("rename") or {}
+    if not (is_mapping(rename) and all(isinstance(new, str | None) for new in rename.values())):
+        raise TypeError(
+            f"rename must be a dict of columns and their properties, or None to drop one: {rename!r} was given"
+        )
 
 
 class _TextFile:
@@ -158,8 +166,7 @@ class DelimitedSource(CellSource):
     """A CSV file."""
 
     def __init__(self, file: _TextFile, options: FileOptions, properties: Collection[str]) -> None:
-        with file.open(in_advance=True) as text:
-            layout = find_layout(text, options, properties)
+        layout = _find_csv_layout(file, options, properties)
         if layout.separator == "\t" and options.get("quoting") is None:
             with file.open(in_advance=True) as text:
                 layout = settle_quoting(text, layout)
@@ -177,6 +184,17 @@ class DelimitedSource(CellSource):
         with self._file.open(in_advance=in_advance) as text:
             size = self._file.part_size(size, in_advance=in_advance)
             yield from _chunks(delimited_rows(text, self._layout), size, text)
+
+
+def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collection[str]) -> Layout:
+    """Return the layout of a CSV file. If it has no header with the names in `columns`, these are its names."""
+    if columns := options.get("columns"):
+        with suppress(FileError), file.open(in_advance=True) as text:
+            layout = find_layout(text, {**options, "columns": None}, properties)
+            if has_columns(layout.header, columns):
+                return layout
+    with file.open(in_advance=True) as text:
+        return find_layout(text, options, properties)
 
 
 class SheetSource(CellSource):
@@ -213,7 +231,7 @@ class SheetSource(CellSource):
 class JsonSource(Source):
     """JSON lines, or lists of objects."""
 
-    is_file = True
+    is_file = reads_rows_key = True
 
     def __init__(self, path: str, file: _TextFile, rows_key: str | None, properties: Collection[str]) -> None:
         self._file, self._rows_key = file, rows_key
@@ -225,8 +243,9 @@ class JsonSource(Source):
         for part in self._parts(SURVEYED_ROWS, in_advance=True):
             self.count += len(part.rows)
             if part.shard is None:
-                survey_rows(part.rows, columns)
+                survey_rows(self.edit_rows(part.rows), columns)
                 last = part.rows[-1]
+            self.has_failed_rows |= _is_failed_row(part.rows[0])
         is_single = self.count == 1 and self._rows_key is None and _first_character(self._file) == "{"
         if is_single and is_object(last) and self._properties.isdisjoint(map(name_key, last)):
             try:
@@ -248,6 +267,11 @@ class JsonSource(Source):
                     yield from (_described_row(line, row) for line, row in some)
                 else:
                     yield Part([row for _, row in some], [line for line, _ in some])
+
+
+def _is_failed_row(row: Any) -> bool:
+    """Return True for a row that `weaviate import --failed` wrote, which has its reason in `_additional`."""
+    return is_object(row) and is_object(row.get(ABOUT)) and "error" in row[ABOUT]
 
 
 def _described_row(line: int, row: Any) -> Part:

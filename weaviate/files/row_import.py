@@ -29,6 +29,7 @@ from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
 from weaviate.files.key_spellings import KeySpellings
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
+from weaviate.files.option_checks import check_options_apply
 from weaviate.files.plan_notes import notes_of, notes_on_index
 from weaviate.files.records import check_options, open_file
 from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
@@ -103,6 +104,7 @@ class RowImport:
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
         self._looks_ahead = False
+        self._has_checked_options = False
         self._numbered = self._waiting = self._waiting_bytes = 0
         self._deadline = 0.0
 
@@ -152,7 +154,7 @@ class RowImport:
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
         plan = ImportPlan(self.source, self.request, self._class)
-        self.source.survey(plan.column)
+        plan.survey()
         plan.decide()
         plan.check()
         self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class.may_exist)
@@ -166,7 +168,8 @@ class RowImport:
         """Keep the properties of the first row with each of these keys."""
         reader = RowReader(self.main.plan)
         names = [key, *reader.properties]
-        for row in (row for part in self.source.parts(_TABLE_ROWS, ()) for row in part.rows if row.__class__ is dict):
+        parts = map(self.main.plan.edits.edit_part, self.source.parts(_TABLE_ROWS, ()))
+        for row in (row for part in parts for row in part.rows if row.__class__ is dict):
             if (text := str(row.get(key)).strip()) in wanted:
                 wanted.remove(text)
                 with suppress(*ROW_ERRORS):
@@ -213,12 +216,24 @@ class RowImport:
         if part.skipped:
             self.tally.skip(part.skipped)
         destination = self.main if part.shard is None else self._destination_of(part, part.shard)
+        if self.request.patches and _is_typed(part):
+            self._check_typed_update()
+        part = destination.plan.edits.edit_part(part)
         if self._unplanned or not destination.covers(part):
             self._unplanned.append(self._kept(part))
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
         return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
+
+    def _check_typed_update(self) -> None:
+        """Raise `TypeError` if options select columns, because an update sends all changes of a typed object."""
+        roles = self.request.roles
+        if roles.selected or roles.dropped:
+            raise TypeError(
+                "columns and rename can't leave out properties of typed objects in an update, "
+                "which sends all of their changes: pass dicts instead"
+            )
 
     @property
     def _is_prompt(self) -> bool:
@@ -235,7 +250,9 @@ class RowImport:
         return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
     def _kept(self, part: Part) -> Part:
-        return replace(part, rows=list(map(detached, part.rows))) if self.source.is_stream else part
+        if not self.source.is_stream:
+            return part
+        return replace(part, rows=list(map(detached, part.rows)), originals=list(map(detached, part.originals)))
 
     def settle(self, *, is_last: bool = False) -> Flow[None]:
         """Plan for new columns, and look for older uuids. The first rows of a new class wait for more."""
@@ -309,11 +326,20 @@ class RowImport:
             # Only whole numbers were sent so far, for which auto-schema adds a number. Other types are the user's.
             plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
 
+    def _check_options(self) -> None:
+        """Check once that the options fit the source, as soon as the plan has columns."""
+        if self.main.plan.columns and not self._has_checked_options:
+            for note in check_options_apply(self.main.plan):
+                self.say(note)
+            self._has_checked_options = True
+
     def _prepare(self, destination: Destination) -> Flow[None]:
         plan = destination.plan
         plan.decide()
         if self._existing and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
             raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
+        if destination is self.main:
+            self._check_options()
         plan.fix_types()
         plan.refuse_old_names()
         if destination.class_name:

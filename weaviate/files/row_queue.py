@@ -220,7 +220,7 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
     """Return the failure of a row that is not sent. It has the row as the source has it."""
     destination, part, uuid = read.destination, read.part, read.entries[position][1]
     index, line = read.numbers[position], part.lines[position] if part.lines else None
-    given = part.items[position] if part.items else destination.reader.readable(part.rows[position])
+    given = part.items[position] if part.items else destination.reader.readable(part.original_row(position))
     if not is_command:
         kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__
         reason = f"objects[{index}] can't be sent: {kind}: {f'line {line}: ' if line else ''}{error}"

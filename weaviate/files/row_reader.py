@@ -172,7 +172,7 @@ class RowReader:
         uuid: Any = None
         vector: Any = None
         if self._compute:
-            uuid, vector = part.computed[position] if part.computed else self._compute(row)
+            uuid, vector = part.computed[position] if part.computed else self._compute(part.original_row(position))
             if isinstance(uuid, Exception):
                 raise uuid
         if self._has_one_vector:
@@ -181,7 +181,7 @@ class RowReader:
             vector = self._pop_vectors(values)
         uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
-            uuid = self._uuid(row, values, uuid, position)
+            uuid = self._uuid(row, part.original_row(position), values, uuid, position)
         if self._has_inner_values:  # only now, because the uuids of the content have these values as they were given
             self._read_inner_values(values)
         return values, uuid or self._in_place_of_key(position), vector
@@ -231,9 +231,12 @@ class RowReader:
         return values
 
     def converts(self, name: str, value: Any) -> bool:
-        """Return True if a value of a column is stored. An `id` is not, and neither are "" and "NA" for a number."""
+        """Return True if the plan stores a value, or leaves it out as the user asked.
+
+        Returns False for an `id`, and for a value that can't be converted, such as "" or "NA" for a number.
+        """
         if name not in self.properties:
-            return name in self.vector_columns.values()
+            return name in self.vector_columns.values() or self._plan.names.is_excluded(name)
         try:
             values = self.values({name: value})
             self._read_inner_values(values)
@@ -248,6 +251,8 @@ class RowReader:
     def _find_steps(self, name: str, kind: type) -> _Steps:
         """Return the place and the reader for each target of a column's values of one Python type."""
         targets = self._plan.targets.get(name)
+        if targets is None and self._plan.names.is_excluded(str(name)):  # a key that is not a string
+            targets = []
         if targets is None or any(target.name is None for target in targets):
             raise ValueError("a key with the name of a property: letters, digits and _")
         steps = tuple((target.name or "", self._reader(name, target, kind)) for target in targets)
@@ -364,23 +369,27 @@ class RowReader:
             return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
         return ""
 
-    def _uuid(self, row: JsonObject, values: JsonObject, key: str | None, position: int) -> str | None:
+    def _uuid(
+        self, row: JsonObject, original: JsonObject, values: JsonObject, key: str | None, position: int
+    ) -> str | None:
         assigned: str | None = values.pop(ASSIGNED, key)
         if callable(self._plan.request.uuid):
             return key
         if self._has_content_uuids:
-            return self._content_uuid(row, values, position)
+            return self._content_uuid(row, original, values, position)
         if self.spellings and assigned == key and (key or not self._needs_key):
             self._keep_older(position, key, self.spellings.uuids_of(row.get(self._plan.names.uuid or "")))
         return assigned
 
-    def _content_uuid(self, row: JsonObject, values: JsonObject, position: int) -> str:
+    def _content_uuid(self, row: JsonObject, original: JsonObject, values: JsonObject, position: int) -> str:
         is_converted = len(self._steps) > len(self._unchanged)
         content = self._content.content(row, values, is_converted=is_converted)
         uuid = self._content.uuid(content)
         if self.spellings:
             names = self.spellings.other_names
-            self._keep_older(position, uuid, self._content.others(row, content, names, is_converted=is_converted))
+            self._keep_older(
+                position, uuid, self._content.others(row, original, content, names, is_converted=is_converted)
+            )
         return uuid
 
     def _keep_older(self, position: int, uuid: str | None, candidates: Sequence[str]) -> None:

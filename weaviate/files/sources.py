@@ -65,16 +65,19 @@ class FileOptions(TypedDict, total=False):
     """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""
 
     null: str | None
-    """A text that stands for no value, such as "NULL". Columns that are no texts know the common ones."""
+    """A string that stands for no value, such as "NULL". Columns of other types than text know the common ones."""
 
     skip_lines: int | None
-    """The number of lines before the names of the columns."""
+    """The number of lines before the header of a CSV or Excel file."""
 
     columns: Sequence[str] | None
-    """The names of the columns, if the file has no line with them."""
+    """The columns to store as properties, or paths of nested values such as "payload.city". Default: all columns.
 
-    rename: Mapping[str, str] | None
-    """The properties for columns, such as {"Show Number": "number"}."""
+    For a CSV or Excel file without a header, these are the names of all its columns.
+    """
+
+    rename: Mapping[str, str | None] | None
+    """The properties for columns or nested values, such as {"Show Number": "number"}. None drops the value."""
 
     detect_types: bool
     """Find the data types of the columns of a CSV file that are no properties yet. By default they are texts."""
@@ -119,6 +122,7 @@ class Part:
     `types`: the Python types in each column of a table.
     `computed`: the uuid and the vector of each row, if the user's functions were called already.
     `size`: about the bytes of the rows, if they were counted already.
+    `originals`: the rows as the source has them, if `RowEdits` has edited `rows`.
     """
 
     rows: list[Any]
@@ -129,6 +133,11 @@ class Part:
     types: Mapping[str, Collection[Any]] | None = None
     computed: Sequence[tuple[Any, Any]] = ()
     size: int | None = None
+    originals: Sequence[Any] = ()
+
+    def original_row(self, position: int) -> Any:
+        """Return a row as the source has it, before any nested value was moved."""
+        return (self.originals or self.rows)[position]
 
 
 class Source(ABC):
@@ -154,6 +163,15 @@ class Source(ABC):
 
     is_like_export = False
     """True for Excel, and CSV with commas and CRLF, as `weaviate export` writes it. Dumps of databases have LF."""
+
+    has_failed_rows = False
+    """True for a file that `weaviate import --failed` wrote."""
+
+    reads_rows_key = False
+    """True for JSON files, the only source to which the option `rows_key` applies."""
+
+    edit_rows: Callable[[list[Any]], list[Any]] = list
+    """Applies `RowEdits` to the rows that are surveyed. Only sources that are surveyed row by row call it."""
 
     separator = ""
     names: Sequence[str] = ()

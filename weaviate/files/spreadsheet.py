@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime
 import re
 import zlib
-from contextlib import closing
+from contextlib import closing, suppress
 from itertools import islice
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
@@ -13,7 +13,7 @@ from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError
-from weaviate.files.table_header import Header, find_header
+from weaviate.files.table_header import Header, find_header, has_columns
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -150,8 +150,12 @@ def _notation(cell: Any) -> str:
 def find_sheet_header(
     path: str, name: str, skip_lines: int | None, renamed: Collection[str], columns: Sequence[str] | None
 ) -> Header:
-    """Return the names of the columns. `columns`: the names, if the sheet does not have them."""
+    """Return the header of a sheet. If the sheet has no header with the names in `columns`, these are its names."""
     if columns:
+        with suppress(FileError):
+            header = find_sheet_header(path, name, skip_lines, renamed, None)
+            if has_columns(header, columns):
+                return header
         return Header(skip_lines or 0, list(columns))
     rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
     return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])

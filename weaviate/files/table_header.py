@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
+from weaviate.files.column_names import name_key
 from weaviate.files.import_report import FileError
 
 if TYPE_CHECKING:
@@ -53,6 +54,16 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
                 other - 1,
             )
     return Header(filled[0][0], _names(filled[0][1], filled[0][0], renamed))
+
+
+def has_columns(header: Header, columns: Sequence[str]) -> bool:
+    """Return True if a header has all the names in the option `columns`, so that the option selects from them.
+
+    Otherwise the file has no header, and the option names its columns. A line with a single cell is never taken for a
+    header, because a list of words may begin with the word that names its column.
+    """
+    names = set(map(name_key, header.names))
+    return len(header.names) > 1 and names.issuperset(map(name_key, columns))
 
 
 def _used(cells: Sequence[str]) -> int:

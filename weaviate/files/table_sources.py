@@ -335,8 +335,7 @@ def _survey_batches(batches: Iterable[Any], names: Sequence[str], columns: Colum
             column.add(
                 column_values(cells) if column.repeats else telling_values(cells, only_first=not column.needs_all)
             )
-            if column.values is not None:
-                column.values.declare(example_of(rows[name].type))
+            column.declare(example_of(rows[name].type))
         names = [name for name in names if columns(name).is_open and not columns(name).is_decided]
         if not names:
             return

@@ -150,7 +150,8 @@ class Changes:
         """Return the properties and the vectors that a row sets in an object that exists."""
         reader, unset = read.destination.reader, set[str]()
         if self._request.creates and is_pydantic(item):
-            unset = row.keys() - model_properties(item, self._request.given_class, only_given=True).keys()
+            given = model_properties(item, self._request.given_class, only_given=True)
+            unset = {name for name in row if name not in given and name.partition(".")[0] not in given}
         places = {name: place for name, place in reader.properties.items() if place and name in row}
         removed = {place: None for name, place in places.items() if row[name] is None and self._removes_none}
         plan = read.destination.plan

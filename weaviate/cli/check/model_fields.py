@@ -24,6 +24,7 @@ from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
 from weaviate.files.column_names import ColumnNames
 from weaviate.files.import_plan import ImportRequest
+from weaviate.files.row_edits import RowEdits
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -31,6 +32,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.cli.check.declared_classes import DeclaredField, DeclaredModel
     from weaviate.cli.check.project_files import Project, Scope, Source
+    from weaviate.files.sources import FileOptions
     from weaviate.types import JsonObject
 
 _MAY_HAVE_USE = re.compile(r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump")
@@ -251,7 +253,7 @@ class ModelCheck:
             is_property = isinstance(node, ast.Attribute) and self._typed(scope, node.value)
             if keyword.arg in {"uuid", "vector"} and (is_property or self._is_function(scope, node)):
                 options[keyword.arg] = str  # any function, which takes no column
-            elif keyword.arg in {"uuid", "vector", "rename", "schema", None}:
+            elif keyword.arg in {"uuid", "vector", "rename", "columns", "schema", None}:
                 try:
                     options[keyword.arg] = ast.literal_eval(node)
                 except (TypeError, ValueError):
@@ -261,10 +263,14 @@ class ModelCheck:
         row = omit(row, "vectors")  # may hold named vectors, which only its value tells
         known = {name: dict[str, Any]() for name in properties_of(kind)} | properties_by_name(definition or {})
         try:
-            request = ImportRequest("", options.get("uuid"), options.get("vector"))
-            roles = replace(request.roles, renamed=options.get("rename") or {}, in_python=names_in_python(kind))
-            names = ColumnNames(list(row), known, roles, is_file=False)
-            kept = [name for name in row if not (names.may_be_uuid(name) or names.vectors_of(name))]
+            selection: FileOptions = {"rename": options.get("rename"), "columns": options.get("columns")}
+            request = ImportRequest("", options.get("uuid"), options.get("vector"), options=selection)
+            roles = replace(request.roles, in_python=names_in_python(kind))
+            edits = RowEdits(roles.all_columns())
+            row = edits.edit_row(row)
+            names = ColumnNames(list(row), known, roles, edits.found_paths, is_file=False)
+            stored = [name for name in row if not (names.is_excluded(name) or edits.has_path_into(name))]
+            kept = [name for name in stored if not (names.may_be_uuid(name) or names.vectors_of(name))]
         except (AttributeError, TypeError, ValueError):  # the call itself reports a wrong option
             return {}
         return {found: row[name] for name in kept if (found := names.property_of(name))}
