@@ -1,1 +1,1 @@
-"""Objects and references: checks, conversion, auto-schema, and the endpoints of `/v1/objects`."""
+"""Objects and cross-references in local mode: validation, auto-schema, and the endpoints of `/v1/objects`."""

@@ -40,7 +40,7 @@ class BeaconTarget:
 
 
 def check_uri(text: str | None, name: str) -> str:
-    """Return a beacon of a request, "" for None. The server checks its format before a handler sees it."""
+    """Return `text`, or "" for None. Raises status 422 if it is not a URI. `name` is the field's name for the error."""
     if text and not _is_uri(text):
         raise invalid(601, f"{name} must be a URI, '{text}' was given")
     return text or ""
@@ -64,12 +64,12 @@ def parse(beacon: str) -> BeaconTarget:
 
 
 def source_beacon(class_name: str, id: str, name: str) -> str:
-    """Return the beacon of a reference property of an object."""
+    """Return the beacon for the source of a reference: the property `name` of the object `id`."""
     return f"weaviate://localhost/{class_name}/{id}/{name}"
 
 
 def parse_source(beacon: str) -> tuple[str, str, str]:
-    """Return class, id and property of the source of a reference."""
+    """Parse the source beacon of a cross-reference into (class name, object id, property name)."""
     _, names = _split(beacon)
     if len(names) != 3 or not UUID.fullmatch(names[1]) or not names[0][:1].isupper() or not names[2]:
         raise Refusal(f"'{beacon}' is not a valid source: use weaviate://localhost/<Class>/<uuid>/<property>")
@@ -87,7 +87,7 @@ def _split(beacon: str) -> tuple[str, list[str]]:
 
 
 def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget:
-    """Return a target with its class, if the property refers to only one."""
+    """Fill in the class name of a beacon's target, if it is missing and the reference property has only one class."""
     # The server completes such a beacon before it stores it:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/references.go#L29-L35
     if target.class_name or len(definition["dataType"]) > 1:
@@ -96,7 +96,7 @@ def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget
 
 
 def require_target(store: Store, beacon: str, definition: Mapping[str, Any], tenant: str) -> dict[str, str]:
-    """Return the reference to store in a property. Refuses the request unless its target is on this server."""
+    """Return the reference to store for `beacon`. Raises `Refusal` unless its target object exists on this server."""
     target = classed(parse(beacon), definition)
     if target.host != "localhost":
         raise Refusal(f"the host of a beacon must be localhost, '{target.host}' was given")

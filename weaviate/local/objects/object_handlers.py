@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 def create(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /objects."""
+    """Handle POST /objects: create an object. Fails if its id already exists."""
     body = mapping(request.body)
     given = check_id(body.get("id"))
     request.check_consistency()
@@ -48,7 +48,7 @@ def create(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def validate(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /objects/validate: check an object without storing it."""
+    """Handle POST /objects/validate: check an object without storing it."""
     body = mapping(request.body)
     check_id(body.get("id"))
     parse_uuid(body.get("id") or "")
@@ -59,7 +59,7 @@ def validate(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def list_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /objects: a page of the objects of one class, or of all."""
+    """Handle GET /objects: return a page of the objects of one class, or of all classes."""
     include = _included(request)
     offset, limit = request.integer("offset") or 0, request.integer("limit")
     if limit is None:
@@ -111,12 +111,12 @@ def _page_of(
 
 
 def _tenant_of(request: LocalRequest) -> str:
-    """Return the tenant of the request. A path without a class can't have one."""
+    """Return the request's tenant. Returns "" if there is none, or if the URL path has no class name."""
     return request.tenant if "className" in request.path else ""
 
 
 def _find_object(server: ServerState, request: LocalRequest) -> tuple[Collection, StoredObject]:
-    """Return the object of the path. Raises status 404 without a body if it does not exist."""
+    """Return the object that the URL path names, with its class. Raises status 404 if it does not exist."""
     id = check_id(request.path["id"])
     if "className" in request.path:
         named = server.store.find(request.path["className"])
@@ -130,7 +130,7 @@ def _find_object(server: ServerState, request: LocalRequest) -> tuple[Collection
 
 
 def get(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /objects/{className}/{id}, and without the class."""
+    """Handle GET /objects/{className}/{id} and /objects/{id}: return an object."""
     check_id(request.path["id"])
     include = _included(request)
     request.check_consistency()
@@ -145,13 +145,13 @@ def get(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def head(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """HEAD /objects/{className}/{id}, and without the class."""
+    """Handle HEAD /objects/{className}/{id} and /objects/{id}: return 204 if the object exists, or else 404."""
     _find_object(server, request)
     return LocalResponse(204)
 
 
 def replace(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT /objects/{className}/{id}, and without the class."""
+    """Handle PUT /objects/{className}/{id} and /objects/{id}: replace an existing object."""
     id, body = check_id(request.path["id"]), mapping(request.body)
     given = check_id(body.get("id"))
     request.check_consistency()
@@ -174,7 +174,10 @@ def replace(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def update(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PATCH /objects/{className}/{id}, and without the class. Nulls remove properties, references are added."""
+    """Handle PATCH /objects/{className}/{id} and /objects/{id}: merge the body into an existing object.
+
+    A null value removes a property. Cross-references are appended to the existing references.
+    """
     id = check_id(request.path["id"])
     if request.body is None:
         raise empty(400)
@@ -205,7 +208,10 @@ def update(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def delete(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /objects/{className}/{id}, and without the class. With a class, a missing object is no error."""
+    """Handle DELETE /objects/{className}/{id} and /objects/{id}: delete an object.
+
+    If the object does not exist, the first path still succeeds, and the second path returns 404.
+    """
     id = check_id(request.path["id"])
     request.check_consistency()
     if "className" in request.path:
@@ -219,7 +225,7 @@ def delete(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def add_reference(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST .../references/{propertyName}. A reference can be there twice."""
+    """Handle POST .../references/{propertyName}: append a cross-reference, even if it is a duplicate."""
     (given,) = _check_beacons(request, [mapping(request.body)])
     collection = _source_class(server, request)
     definition, tenant = _reference_property(collection, request), _tenant_of(request)
@@ -230,7 +236,7 @@ def add_reference(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def replace_references(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT .../references/{propertyName}."""
+    """Handle PUT .../references/{propertyName}: replace all cross-references of the property."""
     given = _check_beacons(request, objects(request.body))
     collection = _source_class(server, request)
     stored = _source_object(collection, request)
@@ -241,7 +247,7 @@ def replace_references(server: ServerState, request: LocalRequest) -> LocalRespo
 
 
 def delete_reference(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE .../references/{propertyName}. Removes all equal references. A missing one is no error."""
+    """Handle DELETE .../references/{propertyName}: remove all references to a target. Succeeds if there are none."""
     (given,) = _check_beacons(request, [mapping(request.body)])
     collection = _source_class(server, request)
     target = parse(given)
@@ -258,14 +264,14 @@ def delete_reference(server: ServerState, request: LocalRequest) -> LocalRespons
 
 
 def _check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[str]:
-    """Return the beacons of the request, which must be URIs."""
+    """Return the beacon of each body. Raises an error if one is not a URI, or the consistency level is invalid."""
     beacons = [check_uri(body.get("beacon"), "beacon") for body in bodies]
     request.check_consistency()
     return beacons
 
 
 def _source_class(server: ServerState, request: LocalRequest) -> Collection:
-    """Return the class of the path, or of its object if the path has no class."""
+    """Return the class that the URL path names. If the path has only an id, return the class of that object."""
     check_id(request.path["id"])
     if "className" not in request.path:
         return _find_object(server, request)[0]
@@ -273,17 +279,17 @@ def _source_class(server: ServerState, request: LocalRequest) -> Collection:
 
 
 def _source_object(collection: Collection, request: LocalRequest) -> StoredObject:
-    """Return the object of the path."""
+    """Return the object whose id is in the URL path. Raises status 404 if it does not exist."""
     return or_404(collection.partition(_tenant_of(request)).objects.get(check_id(request.path["id"])))
 
 
 def _reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
-    """Return the definition of the property of the path, which must be a reference."""
+    """Return the definition of the property that the URL path names. Raises `Refusal` if it is not a reference."""
     return collection.require_reference(uncapitalised(request.path["propertyName"]))
 
 
 def _included(request: LocalRequest) -> Sequence[str]:
-    """Return the additional properties that the response must have."""
+    """Return the additional fields that the query parameter `include` asks for. Raises status 400 for unknown names."""
     wanted = request.listed("include")
     if unknown := set(wanted) - {"vector", "classification", "interpretation"}:
         raise Refusal(f"include can't have {', '.join(sorted(unknown))}: use vector", 400)
@@ -291,7 +297,7 @@ def _included(request: LocalRequest) -> Sequence[str]:
 
 
 def _show(collection: Collection, stored: StoredObject, tenant: str, include: Sequence[str] = ()) -> dict[str, Any]:
-    """Return an object as the API shows it."""
+    """Format a stored object for a REST response. `include` names additional fields, such as "vector"."""
     shown: dict[str, Any] = {
         "class": collection.name,
         "creationTimeUnix": stored.created,
@@ -317,12 +323,12 @@ def _show(collection: Collection, stored: StoredObject, tenant: str, include: Se
 
 
 def show_vectors(vectors: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the keys `vector` and `vectors` of an object."""
+    """Format vectors for a response: the vector with the name "" as `vector`, and named vectors as `vectors`."""
     named = {name: vector for name, vector in vectors.items() if name}
     return ({"vector": vectors[""]} if "" in vectors else {}) | ({"vectors": named} if named else {})
 
 
 def show_given_vectors(vectors: Mapping[str, array[float]], body: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the vectors that were stored, with the numbers of the request if it has them."""
+    """Format an object's stored vectors for a response. Vectors from the request `body` are echoed without rounding."""
     given = {**mapping(body.get("vectors")), "": body.get("vector")}
     return show_vectors({name: given.get(name) or shortest(vector) for name, vector in vectors.items()})

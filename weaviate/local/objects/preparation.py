@@ -1,4 +1,4 @@
-"""Check objects, create what they need, and convert them to the form that is stored."""
+"""Validate objects, create their missing classes, properties and tenants, and convert them to the stored form."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ Body = dict[str, Any]
 
 
 def check_id(id: str | None) -> str:
-    """Return an id in the form that is stored, "" for None. Raises an error if it is not a UUID."""
+    """Normalize an object id to lowercase with hyphens, or return "" for None.
+
+    Raises status 422 if it is not a UUID.
+    """
     if not id:
         return ""
     if not UUID.fullmatch(id):
@@ -48,15 +51,16 @@ def check_id(id: str | None) -> str:
 
 
 def class_of(body: Body, store: Store) -> str:
-    """Return the class of an object, which can be given by an alias."""
+    """Return the class name in an object's body, capitalized and with an alias resolved."""
     name = capitalised(body.get("class") or "")
     return store.aliases.get(name, name)
 
 
 def prepare(server: ServerState, body: Body, *, may_create: bool = True) -> Draft:
-    """Return an object in the form that is stored. Creates missing classes, properties and tenants.
+    """Validate an object, and return it as a `Draft`. Creates missing classes, properties and tenants.
 
-    Without `may_create`, the class must exist. Errors of auto-schema have status 500 with it, and 422 without.
+    If `may_create` is False, the class must exist. Auto-schema errors have status 500 if `may_create` is True, and
+    otherwise 422.
     """
     try:
         return _prepare(server, body, may_create=may_create)
@@ -114,7 +118,7 @@ def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float
 
 
 def convert_properties(body: Body, collection: Collection, store: Store) -> dict[str, Any]:
-    """Return the properties of an object without nulls."""
+    """Validate the properties in an object's body, and return them in their stored form. Null values are dropped."""
     given = body.get("properties")
     if given is not None and not is_object(given):
         raise Refusal(f"properties must be an object, {excerpt(given)} was given")
@@ -132,7 +136,7 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
 
 
 def _convert_references(value: Any, definition: Mapping[str, Any], tenant: str, store: Store) -> list[dict[str, str]]:
-    """Return references, whose targets must exist."""
+    """Validate the value of a reference property, and return its stored form. The target objects must exist."""
     if not is_list(value):
         raise Refusal(f"a reference property must be a list of beacons, {excerpt(value)} was given")
     for each in value:
@@ -149,7 +153,11 @@ STRINGS = frozenset({"text", "date", "uuid"})
 
 
 def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, may_create: bool) -> Collection:
-    """Return the class of an object with a property for each of its values."""
+    """Run auto-schema for an object's property `values`, and return its class.
+
+    Adds missing properties and nested properties. Creates a missing class if `may_create` is True, and otherwise raises
+    `Refusal`.
+    """
     store = server.store
     collection = store.collections.get(class_name)
     if collection is None and not may_create:
@@ -167,7 +175,7 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
         except Refusal as refusal:
             raise Refusal(f"{class_name}.{name}: {refusal.message}") from refusal
     if collection is None:
-        # The server calls a class a property here:
+        # The server's description of a generated class also says "property":
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L153
         document = {"class": class_name, "description": _description("property"), "properties": new}
         return store.create_class(classes.complete(document, server))
@@ -178,7 +186,11 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
 
 
 def _add_properties(store: Store, collection: Collection, new: list[Definition]) -> None:
-    """Add properties. As on the server, their names can differ only in case from each other, but not from old ones."""
+    """Add the properties that auto-schema inferred to a class.
+
+    As on the server, a name that matches an existing property when case is ignored is skipped. New names may differ
+    from each other only in case.
+    """
     taken = set(map(str.lower, collection.properties))
     wanted = {uncapitalised(each["name"]): each for each in new if each["name"].lower() not in taken}
     added = [complete_all([each], (), store.collections.__contains__)[0] for each in wanted.values()]
@@ -188,12 +200,15 @@ def _add_properties(store: Store, collection: Collection, new: list[Definition])
 
 
 def _description(what: str) -> str:
-    """Return the description of a class or property, in the server's words."""
+    """Return the description that the server's auto-schema gives to a generated class or property."""
     return f"This {what} was generated by Weaviate's auto-schema feature on {time.ctime()}"
 
 
 def _needs_check(value: Any) -> bool:
-    """Return True for lists that may have values of different types. They are errors in existing properties too."""
+    """Return True for a list whose items have mixed types or are not all scalars.
+
+    Auto-schema must check such a list even if its property exists, because the server may reject it.
+    """
     if not is_list(value):
         return False
     types = set(map(type, value))
@@ -201,7 +216,7 @@ def _needs_check(value: Any) -> bool:
 
 
 def _define(name: str, value: Any, store: Store, *, nested: bool = False) -> Definition:
-    """Return the definition of a property for a value."""
+    """Infer a property definition from a value, including nested properties."""
     data_type = _type_of(value, store, nested=nested)
     what = "nested property" if nested else "property"
     definition: Definition = {"name": name, "dataType": data_type, "description": _description(what)}
@@ -214,7 +229,7 @@ def _define(name: str, value: Any, store: Store, *, nested: bool = False) -> Def
 
 
 def _merge(definitions: Iterable[Definition]) -> list[Definition]:
-    """Merge definitions with the same name."""
+    """Merge property definitions with the same name. The first definition wins, and nested properties are combined."""
     merged: dict[str, Definition] = {}
     for each in definitions:
         known = merged.setdefault(each["name"], each)
@@ -224,7 +239,7 @@ def _merge(definitions: Iterable[Definition]) -> list[Definition]:
 
 
 def _type_of(value: Any, store: Store, *, nested: bool) -> list[str]:
-    """Return the data type for a value. References have one for each class."""
+    """Infer the `dataType` list for a value. For cross-references, it has the name of each target class."""
     if is_list(value):
         # The server does not wait for a real value: an empty list makes a text[] property, and null a text property:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L232-L234
@@ -241,7 +256,7 @@ def _type_of(value: Any, store: Store, *, nested: bool) -> list[str]:
 
 
 def _scalar_type(value: Any) -> str:
-    """Return the data type for a string, number or boolean."""
+    """Infer the data type of a string, number or boolean. A string becomes "date" or "uuid" if it has that format."""
     if isinstance(value, bool):
         return "boolean"
     # By default, the server makes whole numbers "number" too, never "int".
@@ -257,7 +272,10 @@ def _scalar_type(value: Any) -> str:
 
 
 def _list_type(items: list[Any], store: Store, *, nested: bool) -> list[str]:
-    """Return the data type for a list that is not empty. Texts, dates and UUIDs together are texts."""
+    """Infer the `dataType` for a list that is not empty.
+
+    A mix of texts, dates and UUIDs is `text[]`. Other mixes raise `Refusal`.
+    """
     found: dict[str, None] = {}
     references = 0
     for position, item in enumerate(items):
@@ -288,7 +306,7 @@ def _reference_class(value: Mapping[str, Any], store: Store) -> str | None:
 
 
 def _extend_objects(store: Store, collection: Collection, values: Mapping[str, Any]) -> None:
-    """Add the nested properties that existing object properties need."""
+    """Add the nested properties that `values` needs to the class's existing object properties."""
     changes: list[tuple[Definition, list[Definition]]] = []
     for name, value in values.items():
         known = collection.properties.get(uncapitalised(name))
@@ -305,7 +323,7 @@ def _extend_objects(store: Store, collection: Collection, values: Mapping[str, A
 
 
 def _extend(known: list[Definition], found: list[Definition], path: str) -> list[Definition]:
-    """Return the known nested properties, and the new ones with all defaults, at every depth."""
+    """Return the nested properties `known` plus the new ones in `found`, with defaults. Merges at every depth."""
     new = {each["name"]: each for each in found}
     extended: list[Definition] = []
     for each in known:

@@ -1,6 +1,7 @@
-"""Check the values of properties and convert them to the form that is stored. Dates have nanoseconds.
+"""Validate property values, and convert them to the form that is stored. Dates have nanosecond precision.
 
-Converters take a decoded JSON value and the place of the property, which errors name.
+Each converter takes a decoded JSON value, and `place`, the property's name for error messages. It raises `Refusal` if
+the value is invalid.
 """
 
 from __future__ import annotations
@@ -37,35 +38,35 @@ def _wrong_type(place: str, wanted: str, value: Any) -> Refusal:
 
 
 def _text(value: Any, place: str) -> str:
-    """Return a string."""
+    """Check that a value is a string, and return it."""
     if not isinstance(value, str):
         raise _wrong_type(place, "a string", value)
     return value
 
 
 def _integer(value: Any, place: str) -> float:
-    """Return an integer of 64 bits. It is stored as float64, which has 53 bits."""
+    """Check that a value is a 64-bit integer, and return it rounded to float64, which has 53 bits of precision."""
     if type(value) is not int or not -(2**63) <= value < 2**63:
         raise _wrong_type(place, "an integer", value)
     return json_number(float(value))
 
 
 def _number(value: Any, place: str) -> float:
-    """Return a number."""
+    """Check that a value is a number, and return it as a float64 value."""
     if type(value) is not float and type(value) is not int:
         raise _wrong_type(place, "a number", value)
     return json_number(float(value))
 
 
 def _boolean(value: Any, place: str) -> bool:
-    """Return a boolean."""
+    """Check that a value is a boolean, and return it."""
     if not isinstance(value, bool):
         raise _wrong_type(place, "a boolean", value)
     return value
 
 
 def _date(value: Any, place: str) -> str:
-    """Return a date with a time zone."""
+    """Check that a value is an RFC 3339 date, and return its normalized text, which keeps the UTC offset."""
     parsed = parse_date(value) if isinstance(value, str) else None
     if parsed is None:
         raise _wrong_type(place, "an RFC 3339 date like 2024-01-31T12:00:00Z", value)
@@ -73,7 +74,7 @@ def _date(value: Any, place: str) -> str:
 
 
 def _uuid(value: Any, place: str) -> str:
-    """Return a UUID in its canonical form."""
+    """Check that a value is a UUID, and return its canonical form."""
     try:
         return parse_uuid(_text(value, place))
     except Refusal as refusal:
@@ -81,7 +82,7 @@ def _uuid(value: Any, place: str) -> str:
 
 
 def _geo(value: Any, place: str) -> dict[str, float]:
-    """Return coordinates in float32. Their range is not checked, as on the server."""
+    """Validate geo coordinates, and round them to float32. As on the server, their range is not checked."""
     if not is_object(value):
         raise _wrong_type(place, "an object with latitude and longitude", value)
     names = ("latitude", "longitude")
@@ -90,7 +91,7 @@ def _geo(value: Any, place: str) -> dict[str, float]:
 
 
 def _phone(value: Any, place: str) -> dict[str, Any]:
-    """Return a phone number with its country code and formatted forms."""
+    """Parse a phone number value, and return it with its country code and formatted forms."""
     given, country = (value.get("input"), value.get("defaultCountry")) if is_object(value) else (None, None)
     if not isinstance(given, str) or not isinstance(country, str | None):
         raise _wrong_type(place, "an object with input and optionally defaultCountry", value)
@@ -118,7 +119,7 @@ def _phone(value: Any, place: str) -> dict[str, Any]:
 
 
 def _blob(value: Any, place: str) -> str:
-    """Return base64 data."""
+    """Check that a value is a base64 string that is not empty, and return it unchanged."""
     try:
         valid = isinstance(value, str) and bool(base64.b64decode(value, validate=True))
     except (binascii.Error, ValueError):
@@ -129,12 +130,12 @@ def _blob(value: Any, place: str) -> str:
 
 
 def _blob_hash(value: Any, place: str) -> str:
-    """Return the hash that is stored in place of base64 data."""
+    """Validate a base64 string, and return its SHA-256 hash, which is stored instead of the data."""
     return sha256(_blob(value, place).encode()).hexdigest()
 
 
 def _nested(value: Any, definition: Mapping[str, Any], place: str) -> dict[str, Any]:
-    """Return an object inside an object. Nulls stay."""
+    """Validate a value of the data type `object`, and convert its nested properties. Null values are kept."""
     if not is_object(value):
         raise _wrong_type(place, "an object", value)
     definitions: dict[str, Any] = {each["name"]: each for each in definition["nestedProperties"]}
@@ -162,7 +163,7 @@ CONVERTERS: Mapping[str, Callable[[Any, str], Any]] = {
 
 
 def convert_value(value: Any, definition: Mapping[str, Any], place: str) -> Any:
-    """Return the stored form of a value of any type but references."""
+    """Validate a property value, and return its stored form. Handles all data types except cross-references."""
     data_type: str = definition["dataType"][0]
     base = data_type.removesuffix("[]")
 
@@ -177,7 +178,7 @@ def convert_value(value: Any, definition: Mapping[str, Any], place: str) -> Any:
 
 
 def parse_date(text: str) -> tuple[int, str] | None:
-    """Return the nanoseconds since 1970 and the text that is stored, or None for an invalid date."""
+    """Parse an RFC 3339 date into (nanoseconds since 1970, normalized text). Returns None if it is invalid."""
     match = RFC3339.fullmatch(text)
     if match is None:
         return None
@@ -206,7 +207,7 @@ def _time_zone(match: re.Match[str]) -> timezone:
 
 
 def nanoseconds(text: str) -> int:
-    """Return the nanoseconds since 1970 of a date."""
+    """Convert an RFC 3339 date to nanoseconds since 1970. Raises `Refusal` if it is invalid."""
     parsed = parse_date(text)
     if parsed is None:
         raise Refusal(f"'{text}' is not an RFC 3339 date: use for example 2024-01-31T12:00:00Z")
@@ -214,7 +215,7 @@ def nanoseconds(text: str) -> int:
 
 
 def date_text(instant: int) -> str:
-    """Return the text of a time in nanoseconds since 1970, in UTC."""
+    """Format nanoseconds since 1970 as an RFC 3339 date in UTC."""
     seconds, nanoseconds = divmod(instant, 10**9)
     decimals = f".{nanoseconds:09}".rstrip("0") if nanoseconds else ""
     cycles, rest = divmod(timedelta(seconds=seconds), CALENDAR_CYCLE)

@@ -1,1 +1,1 @@
-"""Classes, properties, tenants, shards and aliases."""
+"""The schema in local mode: classes, properties, tenants, shards and aliases."""

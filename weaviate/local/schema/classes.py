@@ -1,4 +1,4 @@
-"""Definitions of classes: defaults, rules, and what an update can change."""
+"""Validate class definitions, fill in their defaults, and apply updates to them."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ AS_IT_IS = "To take the class as it is, set production_schema=True, or --product
 
 
 def complete(body: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the definition of a new class with all defaults."""
+    """Validate the definition of a new class, and return it with all defaults filled in."""
     _check_enums(body)
     name = capitalised(body.get("class") or "")
     check_name(name)
@@ -76,7 +76,7 @@ def complete(body: Mapping[str, Any], server: ServerState) -> Document:
 
 
 def update(collection: Collection, body: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the definition of a class after an update. Settings that the body does not have are reset."""
+    """Validate an update of a class, and return the new definition. Most settings that `body` omits are reset."""
     old = collection.document
     if (name := capitalised(body.get("class") or "")) != old["class"]:
         raise Refusal(f"a class can't be renamed from '{old['class']}' to '{name}'")
@@ -106,7 +106,7 @@ def update(collection: Collection, body: Mapping[str, Any], server: ServerState)
 
 
 def _check_enums(body: Mapping[str, Any]) -> None:
-    """Check the settings that have fixed values."""
+    """Raise status 422 if a class definition has an unknown tokenization or deletion strategy."""
     check_tokenizations(objects(body.get("properties")))
     strategy = mapping(body.get("replicationConfig")).get("deletionStrategy")
     if strategy and strategy not in STRATEGIES:
@@ -126,13 +126,13 @@ def check_tenant(name: str) -> None:
 
 
 def _properties(body: Mapping[str, Any], name: str, server: ServerState) -> list[Document] | None:
-    """Return the properties of a class with all defaults, None if the body has none."""
+    """Validate the properties of the new class `name`, and return them with defaults, or None if `body` has none."""
     given = body.get("properties")
     return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
 
 
 def _multi_tenancy(given: Mapping[str, Any]) -> Document:
-    """Return the settings of multi-tenancy."""
+    """Validate a `multiTenancyConfig`, and return it with defaults filled in."""
     settings = {key: bool(given.get(key)) for key in ("enabled", "autoTenantCreation", "autoTenantActivation")}
     if any(settings.values()) and not settings["enabled"]:
         raise Refusal("autoTenantCreation and autoTenantActivation need multiTenancyConfig.enabled")
@@ -140,13 +140,13 @@ def _multi_tenancy(given: Mapping[str, Any]) -> Document:
 
 
 def _vectors(body: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the settings of the default vector, or of the named vectors."""
+    """Validate and return a new class's vector settings: `vectorConfig`, or the keys for the unnamed vector."""
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not named:
         module = _vectorizer(body.get("vectorizer"), server)
         return {"vectorizer": module, **_vector_index(body, module, server, named=False)}
     if not server.settings.production_schema:
-        for module in _modules(body.get("moduleConfig")):  # servers check these only beside named vectors
+        for module in _modules(body.get("moduleConfig")):  # servers check these only if there are named vectors
             check_module(module)
     for name, config in named.items():
         if not config:
@@ -157,7 +157,7 @@ def _vectors(body: Mapping[str, Any], server: ServerState) -> Document:
 
 
 def _named_vector(name: str, config: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the settings of a named vector."""
+    """Validate the settings of a new named vector, and return them with defaults filled in."""
     if not PROPERTY.fullmatch(name) or len(name) > 230:
         raise Refusal(f"'{name}' is not a valid name for a vector: use up to 230 letters, digits and _")
     given = config.get("vectorizer")
@@ -171,7 +171,7 @@ def _named_vector(name: str, config: Mapping[str, Any], server: ServerState) -> 
 
 
 def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the settings of vectors after an update, which may add named vectors."""
+    """Validate and return a class's vector settings after an update. An update may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
         check_unchanged("vectorizer", old["vectorizer"], body.get("vectorizer") or _vectorizer(None, server))
@@ -197,9 +197,10 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
 
 
 def _has_retyped_vector(old: Document, body: Mapping[str, Any]) -> bool:
-    """Return True if a named vector gets another of the older types of index. Servers then succeed, and do nothing.
+    """Return True if an update changes a named vector's index type to "dynamic", "flat" or "hnsw".
 
-    Their check fails at a type assertion: `validateImmutableFields` in
+    A server reports success for such an update, but changes nothing. Its check fails at a type assertion, in
+    `validateImmutableFields`:
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go
     """
     given = mapping(body.get("vectorConfig"))
@@ -224,13 +225,19 @@ def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -
 
 
 def _with_old_defaults(index: Document, old: Document) -> Document:
-    """Return the index of a named vector without changes of the default quantization, which servers ignore."""
+    """Return a named vector's updated `index` settings, with the default-quantization flags taken from `old`.
+
+    Servers ignore changes to `skipDefaultQuantization` and `trackDefaultQuantization`.
+    """
     kept = {key: old[key] for key in ("skipDefaultQuantization", "trackDefaultQuantization") if key in old}
     return index | kept | {key: _with_old_defaults(index[key], old[key]) for key in ("flat", "hnsw") if key in old}
 
 
 def _vectorizer(name: str | None, server: ServerState) -> str:
-    """Return the vectorizer of a class. The function that the client was given stands in for all that take texts."""
+    """Validate a vectorizer module's name and return it, or return the default module if `name` is empty.
+
+    The vectorizer function that the client was given takes the place of every text vectorizer module.
+    """
     if not name:
         return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
     if name == "none" or server.settings.production_schema:
@@ -248,7 +255,7 @@ def _vectorizer(name: str | None, server: ServerState) -> str:
 
 
 def _vector_index(config: Mapping[str, Any], module: str, server: ServerState, *, named: bool) -> Document:
-    """Return the type and the settings of a vector index, which must fit its vectorizer."""
+    """Validate and return the type and settings of a new vector index for the vectorizer `module`."""
     index = new_index(config)
     if index["vectorIndexType"] == "dynamic" and not server.settings.production_schema:
         raise Refusal(f"the vectorIndexType dynamic needs a server with ASYNC_INDEXING. {AS_IT_IS}")
@@ -265,7 +272,10 @@ def _vector_index(config: Mapping[str, Any], module: str, server: ServerState, *
 
 
 def _modules(given: Any) -> Document:
-    """Return the settings of modules by name. Servers ignore a `moduleConfig` that is no object."""
+    """Return a `moduleConfig` as a dict by module name.
+
+    As on the server, a value that is not an object counts as empty.
+    """
     return given if is_object(given) else {}
 
 
@@ -280,7 +290,10 @@ def _check_module_settings(modules: Any) -> None:
 
 
 def _updated_modules(old: Document, given: Any) -> Document:
-    """Return `moduleConfig` after an update. A generative module or a reranker replaces the one before it."""
+    """Return `moduleConfig` after an update.
+
+    A new generative or reranker module replaces the old module of its kind.
+    """
     if given == old:
         return old
     _check_module_settings(given)
@@ -311,7 +324,10 @@ def _inverted_index(given: Mapping[str, Any]) -> Document:
 
 
 def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
-    """Return the settings of sharding. A class with multi-tenancy has none."""
+    """Validate a `shardingConfig`, and return it with defaults.
+
+    With multi-tenancy, all its values are zero or empty.
+    """
     if tenancy["enabled"]:
         if given:
             raise Refusal("a class can't have both shardingConfig and multiTenancyConfig")
@@ -331,7 +347,10 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
 
 
 def _updated_sharding(old: Document, given: Any, tenancy: Mapping[str, Any]) -> Document:
-    """Check that the settings of sharding stay the same, and return them. With tenants, servers don't read them."""
+    """Check that an update leaves `shardingConfig` unchanged, and return `old`.
+
+    As on servers, tenants skip the check.
+    """
     if not tenancy["enabled"]:
         new = _sharding(given, tenancy)
         for key in ("desiredCount", "virtualPerPhysical"):
@@ -340,20 +359,23 @@ def _updated_sharding(old: Document, given: Any, tenancy: Mapping[str, Any]) -> 
 
 
 def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
-    """Return the numbers in the settings of sharding."""
+    """Return the shard counts of a `shardingConfig`, for `desired` shards with `per_physical` virtual shards each."""
     virtual = {f"{name}VirtualCount": desired * per_physical for name in ("desired", "actual")}
     return {"virtualPerPhysical": per_physical, "desiredCount": desired, "actualCount": desired, **virtual}
 
 
 def _sharding_settings(given: Any) -> Mapping[str, Any]:
-    """Return the given settings of sharding."""
+    """Return a request's `shardingConfig`, or `{}` for None. Raises `Refusal` if it is not an object."""
     if given is not None and not is_object(given):
         raise Refusal(f"shardingConfig must be an object, {excerpt(given)} was given")
     return mapping(given)
 
 
 def _replication(given: Mapping[str, Any], server: ServerState, old: Document | None = None) -> Document:
-    """Return the settings of replication. Whatever the factor is, objects are stored once."""
+    """Validate a `replicationConfig`, and return it with defaults. `old` is the class definition before an update.
+
+    Local mode stores each object once, regardless of the replication factor.
+    """
     factor = max(given.get("factor") or 1, 1)
     if factor > replication_factor(old or {}) and not server.settings.production_schema:
         raise Refusal(f"local mode has one node, so the replication factor can't be {factor}. {AS_IT_IS}")
@@ -361,7 +383,8 @@ def _replication(given: Mapping[str, Any], server: ServerState, old: Document | 
     tuning = {} if given.get("asyncConfig") is None else {"asyncConfig": given["asyncConfig"]}
     stored = mapping(mapping((old or {}).get("replicationConfig")).get("asyncConfig"))
     for key, value in mapping(given.get("asyncConfig")).items():
-        if key in ASYNC_RANGES and value not in (None, stored.get(key)):  # earlier versions stored any value
+        # Earlier releases stored values without checking them.
+        if key in ASYNC_RANGES and value not in (None, stored.get(key)):
             check_range(given["asyncConfig"], key, *ASYNC_RANGES[key])
     return {
         "factor": factor,
@@ -372,7 +395,11 @@ def _replication(given: Mapping[str, Any], server: ServerState, old: Document | 
 
 
 def _updated_replication(collection: Collection, given: Mapping[str, Any], server: ServerState) -> Document:
-    """Return the settings of replication after an update, which adds no replicas and has no default strategy."""
+    """Validate and return `replicationConfig` after an update.
+
+    The factor can't increase, unless the class has multi-tenancy and no tenants yet. Unlike for a new class,
+    `deletionStrategy` gets no default.
+    """
     new, factor = _replication(given, server, collection.document), replication_factor(collection.document)
     if new["factor"] > factor and (collection.tenants or not collection.multi_tenant):
         raise Refusal(f"not enough replicas to increase the replication factor from {factor} to {new['factor']}")

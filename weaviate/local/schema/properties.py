@@ -1,4 +1,4 @@
-"""Definitions of properties: names, data types, defaults and rules."""
+"""Validate property definitions and text analysis settings, and fill in their defaults."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SCALARS = frozenset(
     | {"uuid", "uuid[]", "blob", "blobHash"}
 )
 TOP_LEVEL = frozenset({*STRING, "geoCoordinates", "phoneNumber"})
-"""Data types that can't be inside of objects."""
+"""Data types that nested properties can't have."""
 RANGED = frozenset({"int", "number", "date"})
 TOKENIZATIONS = ("word", "lowercase", "whitespace", "field", "trigram")
 ASIAN_TOKENIZATIONS = ("gse", "kagome_kr", "kagome_ja", "gse_ch")
@@ -37,17 +37,17 @@ FLAGS = ("indexFilterable", "indexSearchable", "indexRangeFilters")
 
 
 def capitalised(name: str) -> str:
-    """Return the name of a class as it is stored."""
+    """Return a class name as it is stored, with an uppercase first letter."""
     return name[:1].upper() + name[1:]
 
 
 def uncapitalised(name: str) -> str:
-    """Return the name of a property as it is stored."""
+    """Return a property name as it is stored, with a lowercase first letter."""
     return name[:1].lower() + name[1:]
 
 
 def check_tokenizations(bodies: Iterable[Mapping[str, Any]]) -> None:
-    """Check that all properties have tokenizations that exist."""
+    """Raise status 422 if a property definition, or a nested property in it, has an unknown tokenization."""
     for body in bodies:
         if body.get("tokenization") and body["tokenization"] not in TOKENIZATIONS + ASIAN_TOKENIZATIONS:
             raise invalid(
@@ -57,7 +57,10 @@ def check_tokenizations(bodies: Iterable[Mapping[str, Any]]) -> None:
 
 
 def check_suffixes(definitions: list[Definition]) -> None:
-    """Refuse new properties whose names servers need for indexes. Stored ones can have such names."""
+    """Raise `Refusal` if a new property's name ends with a suffix that servers reserve for indexes.
+
+    Properties that are already stored may have such names.
+    """
     for each in definitions:
         if each["name"].endswith(INDEX_SUFFIXES):
             raise Refusal(
@@ -68,7 +71,7 @@ def check_suffixes(definitions: list[Definition]) -> None:
 def complete_all(
     bodies: Iterable[Mapping[str, Any]], existing: Iterable[str], class_exists: Callable[[str], bool]
 ) -> list[Definition]:
-    """Return new properties with all defaults. `existing` are the names that the class already has."""
+    """Validate new property definitions, and return them with defaults. `existing` has the class's property names."""
     taken = {name.lower() for name in existing}
     finished: list[Definition] = []
     for body in bodies:
@@ -86,7 +89,10 @@ def complete_all(
 
 
 def updated_properties(stored: list[Definition] | None, bodies: Sequence[Mapping[str, Any]]) -> list[Definition] | None:
-    """Return the properties after an update of their class. It can change descriptions, and add settings of modules."""
+    """Return the properties after an update of their class.
+
+    Only new descriptions and added module settings are allowed.
+    """
     given = [complete_all([each], (), lambda _name: True)[0] for each in bodies]
     before, after = ({each["name"]: each for each in items} for items in (stored or [], given))
     if len(given) != len(before) or before.keys() != after.keys():
@@ -110,7 +116,10 @@ def _check_same_settings(path: str, old: Definition, new: Definition) -> None:
 
 
 def _check_nothing_dropped(bodies: Iterable[Mapping[str, Any]]) -> None:
-    """Refuse the settings that servers drop from a new property. An update compares them with what was stored."""
+    """Raise `Refusal` if an update has a property setting that servers drop when they create a property.
+
+    A server compares the update with the stored property, so it sees such a setting as a change.
+    """
     for body in bodies:
         if body.get("searchableBlockmax") is not None:
             raise Refusal(f"property '{body['name']}': only the server sets searchableBlockmax, so leave it out")
@@ -120,7 +129,7 @@ def _check_nothing_dropped(bodies: Iterable[Mapping[str, Any]]) -> None:
 
 
 def complete_nested(body: Mapping[str, Any], parent: str) -> Definition:
-    """Return a property inside of an object property with all defaults."""
+    """Validate the definition of a nested property of `parent`, and return it with defaults filled in."""
     name: str = body.get("name") or ""
     if not PROPERTY.fullmatch(name):
         raise Refusal(f"'{name}' is not a valid name for a nested property of '{parent}': use letters, digits and _")
@@ -128,7 +137,10 @@ def complete_nested(body: Mapping[str, Any], parent: str) -> Definition:
 
 
 def _complete(body: Mapping[str, Any], name: str, path: str, class_exists: Callable[[str], bool] | None) -> Definition:
-    """Return a property with all defaults. Only properties with `class_exists` can be references."""
+    """Validate a property definition, and return it with defaults filled in.
+
+    `path` names the property in errors. `class_exists` is None for a nested property, which can't be a cross-reference.
+    """
     data_type = [each or "" for each in sequence(body.get("dataType"))]
     _check_data_type(data_type, path, class_exists)
     definition: Definition = {"name": name, "dataType": data_type}
@@ -150,7 +162,10 @@ def _complete(body: Mapping[str, Any], name: str, path: str, class_exists: Calla
 
 
 def _check_data_type(data_type: list[str], path: str, class_exists: Callable[[str], bool] | None) -> None:
-    """Check that a data type exists."""
+    """Raise `Refusal` unless `data_type` is a known type or lists existing classes.
+
+    `class_exists` is None for a nested property, which can't be a cross-reference or have a `TOP_LEVEL` type.
+    """
     if len(data_type) == 1 and (data_type[0] in SCALARS or (class_exists and data_type[0] in TOP_LEVEL)):
         return
     for each in data_type or [""]:
@@ -163,7 +178,7 @@ def _check_data_type(data_type: list[str], path: str, class_exists: Callable[[st
 
 
 def _complete_indexes(definition: Definition, body: Mapping[str, Any], path: str) -> None:
-    """Add the flags for the indexes of a property."""
+    """Validate the index flags in `body`, such as `indexFilterable`, and set them or their defaults in `definition`."""
     data_type = definition["dataType"][0]
     inverted = body.get("indexInverted")
     if inverted is not None and any(body.get(flag) is not None for flag in FLAGS):
@@ -178,7 +193,7 @@ def _complete_indexes(definition: Definition, body: Mapping[str, Any], path: str
 
 
 def _complete_tokenization(definition: Definition, body: Mapping[str, Any], path: str) -> None:
-    """Add the tokenization. The old data type `string` becomes `text` with the tokenization of the same meaning."""
+    """Set the tokenization in `definition`. The old type `string` becomes `text` with the equivalent tokenization."""
     given: str = body.get("tokenization") or ""
     data_type: str = definition["dataType"][0]
     if given in ASIAN_TOKENIZATIONS:
@@ -196,7 +211,7 @@ def _complete_tokenization(definition: Definition, body: Mapping[str, Any], path
 
 
 def stopword_settings(given: Mapping[str, Any]) -> JsonObject:
-    """Return `stopwords` and `stopwordPresets` of an inverted index."""
+    """Validate and return `stopwords` and `stopwordPresets` of an `invertedIndexConfig`."""
     presets = mapping(given.get("stopwordPresets"))
     for name, words in presets.items():
         if not words or not all((word or "").strip() for word in (name, *words)):
@@ -207,7 +222,7 @@ def stopword_settings(given: Mapping[str, Any]) -> JsonObject:
 
 
 def _stopwords(given: Mapping[str, Any]) -> JsonObject:
-    """Return the settings of stop words. Additions that the preset has are dropped."""
+    """Validate `stopwords` settings, and return them with defaults. Additions that are in the preset are dropped."""
     preset: str = given.get("preset") or "en"
     if preset not in STOPWORDS:
         raise Refusal(f"the stopwords preset must be {' or '.join(STOPWORDS)}, '{preset}' was given")
@@ -222,7 +237,10 @@ def _stopwords(given: Mapping[str, Any]) -> JsonObject:
 
 
 def user_dictionaries(given: Mapping[str, Any]) -> JsonObject:
-    """Return `tokenizerUserDict` of an inverted index. It is stored, but local mode lacks its tokenizers."""
+    """Validate `tokenizerUserDict` of an `invertedIndexConfig`, and return a dict with only that key, or `{}`.
+
+    The setting is stored but has no effect, because local mode does not have the tokenizers that use it.
+    """
     dictionaries = objects(given.get("tokenizerUserDict"))
     names = [each.get("tokenizer") for each in dictionaries]
     if len(set(names) & {"kagome_ja", "kagome_kr"}) != len(names):
@@ -235,7 +253,7 @@ def user_dictionaries(given: Mapping[str, Any]) -> JsonObject:
 
 
 def analyzer_settings(given: Any) -> JsonObject:
-    """Return a `textAnalyzer` without the settings that are off."""
+    """Validate a `textAnalyzer`, and return it without the settings that are off."""
     settings = {
         key: given[key] for key in ("asciiFold", "asciiFoldIgnore", "stopwordPreset") if mapping(given).get(key)
     }
@@ -248,7 +266,7 @@ def analyzer_settings(given: Any) -> JsonObject:
 
 
 def check_presets(definitions: Any, inverted_index: Mapping[str, Any]) -> None:
-    """Refuse properties with a stopword preset that does not exist."""
+    """Raise `Refusal` if a property names a stopword preset that is neither built in nor in `inverted_index`."""
     known = STOPWORDS.keys() | mapping(inverted_index.get("stopwordPresets"))
     for definition in objects(definitions):
         preset = mapping(definition.get("textAnalyzer")).get("stopwordPreset")

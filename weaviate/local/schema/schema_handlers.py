@@ -30,13 +30,13 @@ if TYPE_CHECKING:
     from weaviate.local.storage.collection import Collection
 
 STATUSES = {"HOT": "HOT", "ACTIVE": "HOT", "COLD": "COLD", "INACTIVE": "COLD"}
-"""The stored statuses of tenants by the given ones."""
+"""Maps each accepted name of a tenant's activity status to the name that is stored."""
 OTHER_STATUSES = {"OFFLOADED", "OFFLOADING", "ONLOADING", "FROZEN", "FREEZING", "UNFREEZING"}
 
 
 @contextmanager
 def _schema_errors() -> Generator[None]:
-    """Give errors the shape that changes of classes have."""
+    """Convert a `Refusal` in the `with` block to the error format that the server uses for schema changes."""
     try:
         yield
     except Refusal as refusal:
@@ -44,28 +44,28 @@ def _schema_errors() -> Generator[None]:
 
 
 def _find_class(server: ServerState, request: LocalRequest) -> Collection:
-    """Return the class of the path. Raises status 404 without a body."""
+    """Return the class that the URL path names. Raises status 404 without a body if it does not exist."""
     return or_404(server.store.find(request.path["className"]))
 
 
 def list_classes(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
-    """GET /schema."""
+    """Handle GET /schema: return all class definitions."""
     return LocalResponse(200, {"classes": [each.document for each in server.store.collections.values()]})
 
 
 def create_class(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /schema."""
+    """Handle POST /schema: create a class."""
     with _schema_errors():
         return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
 
 
 def get_class(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /schema/{className}."""
+    """Handle GET /schema/{className}: return a class definition."""
     return LocalResponse(200, _find_class(server, request).document)
 
 
 def update_class(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT /schema/{className}."""
+    """Handle PUT /schema/{className}: update a class definition."""
     collection = or_404(server.store.find(request.path["className"], by_alias=False))
     with _schema_errors():
         collection.document = classes.update(collection, mapping(request.body), server)
@@ -74,7 +74,7 @@ def update_class(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def delete_class(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /schema/{className}. A class that does not exist is no error."""
+    """Handle DELETE /schema/{className}: delete a class. Succeeds even if the class does not exist."""
     collection = server.store.find(request.path["className"], by_alias=False)
     if collection is not None:
         server.store.drop_class(collection.name)
@@ -82,7 +82,7 @@ def delete_class(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def add_property(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /schema/{className}/properties."""
+    """Handle POST /schema/{className}/properties: add a property to a class."""
     body = mapping(request.body)
     check_tokenizations([body])
     with _schema_errors():
@@ -95,7 +95,7 @@ def add_property(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def delete_index(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /schema/{className}/properties/{propertyName}/index/{indexName}."""
+    """Handle DELETE /schema/{className}/properties/{propertyName}/index/{indexName}: turn off a property's index."""
     flag = f"index{capitalised(request.path['indexName'])}"
     if flag not in FLAGS:
         raise invalid(
@@ -108,7 +108,10 @@ def delete_index(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def tokenize(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
-    """POST /tokenize: the tokens of a text with the given settings. Words have the English stopwords by default."""
+    """Handle POST /tokenize: split a text into tokens with the settings in the request.
+
+    The tokenization `word` uses the English stopwords by default.
+    """
     body = mapping(request.body)
     tokenization = body.get("tokenization")
     if tokenization not in TOKENIZERS:
@@ -124,7 +127,7 @@ def tokenize(server: ServerState, request: LocalRequest) -> LocalResponse:  # no
 
 
 def tokenize_property(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /schema/{className}/properties/{propertyName}/tokenize."""
+    """Handle POST /schema/{className}/properties/{propertyName}/tokenize: tokenize a text as that property does."""
     collection = _find_class(server, request)
     definition = or_404(collection.properties.get(uncapitalised(request.path["propertyName"])))
     if "tokenization" not in definition:
@@ -143,7 +146,7 @@ def _show_tokens(
 
 
 def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /schema/{className}/shards."""
+    """Handle GET /schema/{className}/shards: list the active shards with their statuses."""
     collection = server.store.require(request.path["className"], 404)
     return LocalResponse(
         200,
@@ -156,7 +159,10 @@ def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def update_shard(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT /schema/{className}/shards/{shardName}. A shard that does not exist is no error."""
+    """Handle PUT /schema/{className}/shards/{shardName}: set a shard's status.
+
+    Succeeds even if there is no such shard.
+    """
     collection = server.store.require(request.path["className"], 404, by_alias=False)
     status: str = mapping(request.body).get("status") or ""
     if status not in (OPEN, CLOSED):
@@ -168,14 +174,14 @@ def update_shard(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def _find_tenants(server: ServerState, request: LocalRequest, *, by_alias: bool = False) -> Collection:
-    """Return the class of the path, which must have multi-tenancy."""
+    """Return the class that the URL path names. Raises `Refusal` if it does not exist or has no multi-tenancy."""
     collection = server.store.require(request.path["className"], by_alias=by_alias)
     collection.check_multi_tenant()
     return collection
 
 
 def _parse_tenants(request: LocalRequest) -> dict[str, str | None]:
-    """Return the status of each tenant of the body, None if it has none."""
+    """Validate the tenants in the request body, and map each name to "HOT", "COLD", or None if no status is given."""
     bodies = objects(request.body)
     for each in bodies:
         status = each.get("activityStatus")
@@ -194,12 +200,12 @@ def _parse_tenants(request: LocalRequest) -> dict[str, str | None]:
 
 
 def _show_tenants(tenants: Mapping[str, str | None]) -> list[dict[str, str]]:
-    """Return tenants as the API shows them."""
+    """Format tenants and their statuses for a response."""
     return [{"name": name, **({"activityStatus": status} if status else {})} for name, status in tenants.items()]
 
 
 def create_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /schema/{className}/tenants. Tenants that exist are not changed."""
+    """Handle POST /schema/{className}/tenants: create tenants. Existing tenants are not changed."""
     tenants = _parse_tenants(request)
     collection = _find_tenants(server, request)
     for name, status in tenants.items():
@@ -209,7 +215,10 @@ def create_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def update_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT /schema/{className}/tenants. Tenants that do not exist are an error, but the others are updated."""
+    """Handle PUT /schema/{className}/tenants: set the activity statuses of tenants.
+
+    If a tenant does not exist, the response is an error, but the existing tenants are still updated.
+    """
     tenants = _parse_tenants(request)
     if missing := [name for name, status in tenants.items() if status is None]:
         raise Refusal(f"tenants without activityStatus: {', '.join(missing)}")
@@ -223,25 +232,25 @@ def update_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def delete_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /schema/{className}/tenants. Tenants that do not exist are no error."""
+    """Handle DELETE /schema/{className}/tenants: delete tenants. Tenants that do not exist are ignored."""
     server.store.drop_tenants(_find_tenants(server, request), request.body or [])
     return LocalResponse(200)
 
 
 def list_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /schema/{className}/tenants."""
+    """Handle GET /schema/{className}/tenants: list the tenants with their statuses."""
     return LocalResponse(200, _show_tenants(_find_tenants(server, request, by_alias=True).tenants))
 
 
 def get_tenant(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET and HEAD /schema/{className}/tenants/{tenantName}."""
+    """Handle GET and HEAD /schema/{className}/tenants/{tenantName}: return a tenant's status, or 404."""
     collection = _find_tenants(server, request, by_alias=True)
     name = request.path["tenantName"]
     return LocalResponse(200, {"name": name, "activityStatus": or_404(collection.tenants.get(name))})
 
 
 def _alias_target(server: ServerState, request: LocalRequest) -> str:
-    """Return the class of the body, which must exist."""
+    """Return the class name in the body of an alias request. Raises `Refusal` if the class does not exist."""
     target = capitalised(mapping(request.body).get("class") or "")
     if target not in server.store.collections:
         raise Refusal(f"class '{target}' does not exist")
@@ -249,7 +258,7 @@ def _alias_target(server: ServerState, request: LocalRequest) -> str:
 
 
 def _find_alias(server: ServerState, request: LocalRequest) -> str:
-    """Return the alias of the path, which must exist."""
+    """Return the alias name in the URL path. Raises status 404 if the alias does not exist."""
     alias = capitalised(request.path["aliasName"])
     if alias not in server.store.aliases:
         raise empty(404)
@@ -257,7 +266,7 @@ def _find_alias(server: ServerState, request: LocalRequest) -> str:
 
 
 def list_aliases(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /aliases, of all classes or of one."""
+    """Handle GET /aliases: list all aliases, or only the aliases of the class in the query parameter `class`."""
     wanted = capitalised(request.query.get("class", ""))
     aliases = [
         {"alias": alias, "class": target}
@@ -268,7 +277,7 @@ def list_aliases(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def create_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /aliases."""
+    """Handle POST /aliases: create an alias for a class."""
     alias = capitalised(mapping(request.body).get("alias") or "")
     target = _alias_target(server, request)
     classes.check_name(alias)
@@ -281,19 +290,19 @@ def create_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def get_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /aliases/{aliasName}."""
+    """Handle GET /aliases/{aliasName}: return an alias with its class."""
     alias = _find_alias(server, request)
     return LocalResponse(200, {"alias": alias, "class": server.store.aliases[alias]})
 
 
 def update_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """PUT /aliases/{aliasName}."""
+    """Handle PUT /aliases/{aliasName}: point an alias to another class."""
     alias, target = _find_alias(server, request), _alias_target(server, request)
     server.store.save_alias(alias, target)
     return LocalResponse(200, {"alias": alias, "class": target})
 
 
 def delete_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /aliases/{aliasName}."""
+    """Handle DELETE /aliases/{aliasName}: delete an alias."""
     server.store.save_alias(_find_alias(server, request), None)
     return LocalResponse(204)

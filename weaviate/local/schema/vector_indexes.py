@@ -1,4 +1,4 @@
-"""Settings of vector indexes: defaults, rules, and what an update can change.
+"""Validate vector index settings, fill in their defaults, and apply updates to them.
 
 https://github.com/weaviate/weaviate/tree/v1.39.0/entities/vectorindex
 """
@@ -72,7 +72,7 @@ HFRESH: Document = {
 }
 DYNAMIC: Document = {"distance": "cosine", "threshold": 10000, "hnsw": HNSW, "flat": FLAT}
 DROPPED = "none"
-"""The type that a named vector has on newer servers after its index was deleted. It can't be written or searched."""
+"""The index type that newer servers give a named vector whose index was deleted. It can't be written or searched."""
 
 INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH, "dynamic": DYNAMIC}
 FIXED = {
@@ -94,7 +94,10 @@ def new_index(config: Mapping[str, Any]) -> Document:
 
 
 def updated_index(old: Mapping[str, Any], config: Mapping[str, Any]) -> Document:
-    """Return the settings after an update. Stored ones pass, although earlier versions checked less."""
+    """Validate and return `vectorIndexConfig` after an update from `old` to `config`, with defaults filled in.
+
+    Unchanged settings are not validated, because earlier releases stored settings that are invalid today.
+    """
     settings = _with_defaults(old["vectorIndexType"], config)
     if settings != old["vectorIndexConfig"]:
         _check_settings(old["vectorIndexType"], settings)
@@ -108,7 +111,7 @@ def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
         raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
     if index_type == "hfresh" and (others := sorted({"bq", "pq", "sq"} & mapping(given).keys())):
         raise Refusal(f"hfresh takes no settings of {others[0]}: leave them out, it always has rq with 1 bit")
-    is_newer = index_type == "hfresh" and "multivector" in mapping(given)  # servers have that from 1.40 on
+    is_newer = index_type == "hfresh" and "multivector" in mapping(given)  # servers support this in 1.40 and later
     return _merge(
         INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), mapping(given)
     )
@@ -177,21 +180,27 @@ def _check_choice(name: str, value: object, choices: tuple[object, ...]) -> None
 
 
 def check_range(settings: Document, name: str, least: int, most: int | None = None) -> None:
-    """Refuse a number that is too small or too large."""
+    """Raise `Refusal` unless `settings[name]` is from `least` to `most`, inclusive. `most=None` sets no upper limit."""
     if settings[name] < least or (most is not None and settings[name] > most):
         upper = "" if most is None else f" and at most {most}"
         raise Refusal(f"{name} must be at least {least}{upper}, {settings[name]} was given")
 
 
 def _merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
-    """Return the defaults with the given settings in their place. Unknown keys and wrong types are ignored."""
+    """Return `defaults` overridden by `given`, recursively.
+
+    Unknown keys are ignored. `_merge_value` handles values of the wrong type.
+    """
     if defaults is HNSW["rq"] and given.get("bits") == 1:
         defaults = {**defaults, "rescoreLimit": 512}
     return {key: _merge_value(key, default, given.get(key)) for key, default in defaults.items()}
 
 
 def _merge_value(key: str, default: Any, given: Any) -> Any:
-    """Return the value of one setting."""
+    """Return the given value of one setting, or its default if the value is missing or has the wrong type.
+
+    Integer settings are different: a float raises `Refusal`, and any other wrong type gives 0.
+    """
     if is_object(default):
         return _merge(default, given if is_object(given) else {})
     if given is None or type(given) is type(default):
