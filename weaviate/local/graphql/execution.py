@@ -64,7 +64,7 @@ CACHED_DOCUMENTS = 100
 
 
 class Queries:
-    """The GraphQL schema of one server, and the documents that were parsed with it."""
+    """Runs GraphQL queries for one local server, and caches its GraphQL schema and the parsed queries."""
 
     def __init__(self, server: ServerState) -> None:
         self.server = server
@@ -73,7 +73,10 @@ class Queries:
         self.documents: dict[str, DocumentNode] = {}
 
     def run(self, text: str, variables: Mapping[str, Any], operation: str | None) -> dict[str, Any]:
-        """Return the result of a query."""
+        """Execute a GraphQL query, and return the response with `data`, `errors` or both.
+
+        `operation` is the name of the operation to run, if the query text has several.
+        """
         self._update_schema()
         short, vectors = extract_vectors(text)
         try:
@@ -91,7 +94,7 @@ class Queries:
             return
         classes = [each.document for each in store.collections.values()]
         features = ServerFeatures.from_meta(information(self.server))
-        # Also without a generator or a reranker the fields exist, so that their errors can say what is missing.
+        # These fields exist even without a generator or reranker, so that their errors can say what is missing.
         features = replace(features, modules=features.modules | {"generative-dummy", "reranker-local"})
         try:
             self.schema = build_server_schema({"classes": classes}, features, aliases=store.aliases)
@@ -101,7 +104,10 @@ class Queries:
         self.documents.clear()
 
     def _parse(self, text: str, short: str) -> DocumentNode:
-        """Parse a query without its long vectors. Errors are about the whole query."""
+        """Parse, validate and cache `short`, which is the query `text` with placeholders for its long vectors.
+
+        If `short` is invalid, `text` is parsed instead, so that errors refer to the original query.
+        """
         try:
             document = parse_query(self.schema, short)
         except InvalidQuery:
@@ -113,7 +119,7 @@ class Queries:
 
 
 def _formatted(error: GraphQLError) -> dict[str, Any]:
-    """Return an error in the server's form."""
+    """Format a GraphQL error as the server does, with `locations`, `message` and `path`."""
     locations = [{"line": each.line, "column": each.column} for each in error.locations or ()]
     return {"locations": locations, "message": error.message, "path": error.path}
 
@@ -126,7 +132,7 @@ def _execute(
     operation: str | None,
     vectors: list[list[float]],
 ) -> dict[str, Any]:
-    """Return the result of a document."""
+    """Execute a parsed query, and return the response. `vectors` replace the placeholders in its arguments."""
     executed = execute_sync(
         schema,
         document,
@@ -145,7 +151,7 @@ def _execute(
 
 
 def _resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> Any:
-    """Resolve a field with the method `resolve` of its parent."""
+    """Resolve a field by calling `resolve` on its parent object `source`. Converts `Refusal` to a GraphQL error."""
     try:
         return source.resolve(
             info.field_name, info, insert_vectors(arguments, info.context) if info.context else arguments
@@ -155,7 +161,7 @@ def _resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> An
 
 
 def _plain_numbers(value: Any) -> Any:
-    """Return JSON with numbers as the server writes them."""
+    """Convert the floats in a JSON value to the server's format, recursively. For example, 2.0 becomes 2."""
     if type(value) is float:
         return json_number(value)
     if is_object(value):
@@ -167,12 +173,12 @@ def _plain_numbers(value: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class Root:
-    """The query. Its fields are `Get`, `Aggregate` and `Explore`."""
+    """The resolver for the root of a query, with the fields `Get`, `Aggregate` and `Explore`."""
 
     server: ServerState
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
-        """Return the objects for `Explore`, or the classes for `Get` and `Aggregate`."""
+        """Return the results for `Explore`, or the `Classes` resolver for `Get` and `Aggregate`."""
         if name == "Explore":
             return explore(self.server, arguments, selected_names(info, info.field_nodes))
         return Classes(self.server, aggregated=name == "Aggregate")
@@ -180,13 +186,13 @@ class Root:
 
 @dataclass(frozen=True, slots=True)
 class Classes:
-    """`Get` or `Aggregate`. Its fields are the classes."""
+    """The resolver for `Get`, or for `Aggregate` if `aggregated` is True. Its fields are the class names."""
 
     server: ServerState
     aggregated: bool
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Sequence[Any]:
-        """Return the results of one class."""
+        """Run the `Get` or `Aggregate` query for the class `name`, and return a resolver for each result."""
         _check_fragments(list(selections(info.field_nodes)))
         collection = self.server.store.require(name)
         if self.aggregated:
@@ -196,7 +202,7 @@ class Classes:
 
 
 def _check_fragments(selected: Sequence[SelectionNode]) -> None:
-    """Refuse fragments that the server can't follow: directly inside a class, and on Beacon."""
+    """Raise `Refusal` for fragments that the server does not support: directly inside a class, or on `Beacon`."""
     if not all(isinstance(node, FieldNode) for node in selected):
         raise Refusal("fragments directly inside a class are not supported: select its properties")
     if any(map(_has_beacon_fragment, selected)):
@@ -204,20 +210,20 @@ def _check_fragments(selected: Sequence[SelectionNode]) -> None:
 
 
 def _has_beacon_fragment(node: SelectionNode) -> bool:
-    """Return True for a selection with a fragment on Beacon inside."""
+    """Return True if a selection is or contains an inline fragment on the type `Beacon`."""
     if isinstance(node, InlineFragmentNode) and node.type_condition and node.type_condition.name.value == "Beacon":
         return True
     inner = node.selection_set if isinstance(node, FieldNode | InlineFragmentNode) else None
     return inner is not None and any(map(_has_beacon_fragment, inner.selections))
 
 
-# `Get`: runs a search with what the query selects.
+# `Get`: run a search, and return the fields that the query selects.
 
 
 def get_results(
     server: ServerState, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
 ) -> list[RowResolver | GroupResolver]:
-    """Return the results of one class."""
+    """Run a `Get` query for one class, with reranking and generation. Return a resolver for each object or group."""
     nodes = [node for node in fields(info, selections(info.field_nodes)) if node.name.value == "_additional"]
     additional = {node.name.value: node for node in fields(info, selections(nodes))}
     if "featureProjection" in additional:
@@ -247,7 +253,7 @@ def _additional_arguments(info: GraphQLResolveInfo[Any], node: FieldNode) -> dic
 
 
 def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:
-    """Yield the fields selected of results, and of the hits of their groups."""
+    """Yield the fields selected inside `nodes`, and also the fields inside `_additional`, `group` and `hits`."""
     for node in fields(info, selections(nodes)):
         yield node
         if node.name.value in ("_additional", "group", "hits"):
@@ -255,7 +261,10 @@ def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -
 
 
 def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
-    """Refuse references to classes whose tenants lack that of the rows, at every level, as the server does."""
+    """Raise `Refusal` if a selected reference leads to a multi-tenant class where the rows' tenant is not usable.
+
+    The tenant may be missing or inactive there. Like the server, this checks references at every depth.
+    """
     steps = [
         (node.name.value, type_name, list(fields(info, inner.selections)))
         for node in selected
@@ -294,7 +303,7 @@ def explore(server: ServerState, arguments: Mapping[str, Any], selected: Abstrac
         check_targets(collection, near.targets)
     if near.argument.get("certainty") is not None or "certainty" in selected:
         check_certainty(collections[0], near)
-    # Here the server takes the limit 0 for the default, although `Get` refuses it:
+    # Here the server treats a limit of 0 as the default, although `Get` rejects it:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/traverser_explore_concepts.go#L26-L28
     offset, limit = arguments.get("offset") or 0, arguments.get("limit") or DEFAULT_LIMIT
     if offset < 0 or limit < 0:
@@ -313,7 +322,10 @@ def explore(server: ServerState, arguments: Mapping[str, Any], selected: Abstrac
 
 
 def _search_anywhere(server: ServerState, near: Near, collections: Sequence[Collection]) -> VectorSearch:
-    """Look up the vector to search for in the first class that has it. An object without a vector has an empty one."""
+    """Build the vector search for `Explore`, with the query vector from the first class that can supply it.
+
+    If `nearObject` names an object without a vector, the query vector is empty.
+    """
     problem = Refusal("there is no class to search")
     for collection in collections:
         try:
@@ -329,7 +341,7 @@ def _search_anywhere(server: ServerState, near: Near, collections: Sequence[Coll
 
 
 def _result(distance: float, class_name: str, id: str) -> Members:
-    """Return one result."""
+    """Return the fields of one `Explore` result: class name, beacon, distance and certainty."""
     return Members(
         {
             "className": class_name,

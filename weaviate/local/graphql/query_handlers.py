@@ -1,4 +1,4 @@
-"""Handlers of POST /v1/graphql and /v1/graphql/batch. They are apart from the execution, which loads graphql-core."""
+"""Handlers of POST /v1/graphql and /v1/graphql/batch. They import graphql-core only when a query runs."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def _result_or_error(server: ServerState, body: dict[str, Any]) -> dict[str, Any
 
 
 def _result(server: ServerState, body: dict[str, Any]) -> dict[str, Any]:
-    """Return `data`, `errors` or both."""
+    """Validate a GraphQL request body, and run its query. Return the response with `data`, `errors` or both."""
     variables: Any = body.get("variables")
     if not body.get("query"):
         raise Refusal("the query is empty")

@@ -1,4 +1,4 @@
-"""Parse and validate GraphQL queries, with less work than graphql-core does for the small queries of clients."""
+"""Parse and validate GraphQL queries. For speed, validation skips the rules that a query can't break."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class InvalidQuery(Exception):
 
 
 def insert_vectors(value: Any, vectors: list[list[float]]) -> Any:
-    """Put vectors back in the place of the placeholders of `extract_vectors`."""
+    """Replace the placeholders that `extract_vectors` left in an argument value with the original vectors."""
     if is_object(value):
         return {name: insert_vectors(each, vectors) for name, each in value.items()}
     if is_list(value):
@@ -50,7 +50,7 @@ def insert_vectors(value: Any, vectors: list[list[float]]) -> Any:
 
 
 def parse_query(schema: GraphQLSchema, query: str) -> DocumentNode:
-    """Return the document of a valid query. Raises `InvalidQuery` with everything that is wrong with it."""
+    """Parse a query, validate it against `schema`, and return its document. Raises `InvalidQuery` with the errors."""
     try:
         document = parse(query)
     except GraphQLError as error:
@@ -77,11 +77,11 @@ class NewerSyntax(Visitor):
         self.found: GraphQLError | None = None
 
     def enter_null_value(self, node: NullValueNode, *_: Any) -> None:
-        """Find a null literal."""
+        """Record an error for a `null` literal, which the server does not support."""
         self._report("null is not supported: leave the argument out", node)
 
     def enter_selection_set(self, node: SelectionSetNode, *_: Any) -> None:
-        """Find an empty selection."""
+        """Record an error if a selection set is empty."""
         if not node.selections:
             self._report("a selection must not be empty", node)
 
@@ -96,11 +96,11 @@ class OneErrorPerArgument(ValuesOfCorrectTypeRule):
     reported: ArgumentNode | None = None
 
     def enter_argument(self, node: ArgumentNode, *_: Any) -> None:
-        """Remember the argument that values belong to."""
+        """Record the current argument, so that `report_error` knows which argument a value belongs to."""
         self.argument = node
 
     def report_error(self, error: GraphQLError) -> None:
-        """Report the first error of an argument."""
+        """Report an error, unless an error was already reported for the current argument."""
         if self.argument is None:
             super().report_error(error)
         elif self.argument is not self.reported:
@@ -134,7 +134,7 @@ NEEDED: Mapping[str, re.Pattern[str]] = {
     "SingleFieldSubscriptionsRule": re.compile("subscription"),
     "MaxIntrospectionDepthRule": re.compile("__"),
 }
-"""The text that a query must have to break a rule. Some versions of graphql-core lack some of the rules."""
+"""For each rule, a pattern that a query must contain to break it. Some versions of graphql-core lack some rules."""
 
 
 def rules_for(query: str) -> list[type[ASTValidationRule]]:

@@ -27,14 +27,14 @@ LARGEST_INT = 2**31 - 1
 
 
 def selections(nodes: Iterable[FieldNode]) -> Iterator[SelectionNode]:
-    """Yield everything directly inside some fields."""
+    """Yield the selections, both fields and fragments, that are directly inside the fields `nodes`."""
     for node in nodes:
         if node.selection_set is not None:
             yield from node.selection_set.selections
 
 
 def fields(info: GraphQLResolveInfo[Any], selected: Iterable[SelectionNode]) -> Iterator[FieldNode]:
-    """Yield the fields among selections, also those of fragments."""
+    """Yield the fields in `selected`, with fragments expanded to their fields."""
     for node in selected:
         if isinstance(node, FieldNode):
             yield node
@@ -45,7 +45,7 @@ def fields(info: GraphQLResolveInfo[Any], selected: Iterable[SelectionNode]) -> 
 
 
 def selected_names(info: GraphQLResolveInfo[Any], nodes: Iterable[FieldNode]) -> set[str]:
-    """Return the names of the fields inside some fields."""
+    """Return the names of the fields selected directly inside `nodes`, with fragments expanded."""
     return {node.name.value for node in fields(info, selections(nodes))}
 
 
@@ -61,7 +61,7 @@ def fragments(info: GraphQLResolveInfo[Any], node: FieldNode) -> Iterator[tuple[
 
 @dataclass(frozen=True, slots=True)
 class Members:
-    """An object whose fields are the members of a mapping. Missing ones are null."""
+    """A resolver for a GraphQL object whose fields are the items of a mapping. Missing keys resolve to null."""
 
     values: Mapping[str, Any]
 
@@ -75,7 +75,10 @@ class Members:
 
 
 def _resolvable(value: Any) -> Any:
-    """Return a value in which mappings are `Members`, and numbers are floats, as graphql-core needs large ones."""
+    """Prepare a JSON value for graphql-core: wrap mappings in `Members`, and convert integers to floats.
+
+    graphql-core accepts large numbers only as floats.
+    """
     if is_object(value):
         return Members(value)
     if is_list(value) and value and type(value[0]) in (dict, int, float):
@@ -96,7 +99,10 @@ def _module_fields(result: Row | RowGroup, *, shows_prompt: bool = False) -> dic
 
 
 def _graphql_int(value: Any) -> Any:
-    """Return integers, or null for those beyond the 32 bits of GraphQL."""
+    """Return an integer unchanged, or None if it does not fit GraphQL's 32-bit `Int`.
+
+    A list is handled item by item.
+    """
     if is_list(value):
         return [_graphql_int(each) for each in value]
     return value if -LARGEST_INT - 1 <= value <= LARGEST_INT else None
@@ -104,7 +110,7 @@ def _graphql_int(value: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class RowResolver:
-    """One object of a result."""
+    """The resolver for one object in the results of `Get`."""
 
     row: Row
 
@@ -142,7 +148,10 @@ class RowResolver:
         )
 
     def _targets(self, name: str, info: GraphQLResolveInfo[Any]) -> list[RowResolver] | None:
-        """Return the targets of a reference by type, in the order of the fragments. None if none of them exists."""
+        """Return resolvers for the target objects of the reference property `name`, grouped by class in fragment order.
+
+        Returns `[]` if the property is an empty list, and None if no target is found.
+        """
         beacons = self.row.stored.properties.get(name, ())
         if beacons == []:
             return []
@@ -153,7 +162,7 @@ class RowResolver:
 
 @dataclass(frozen=True, slots=True)
 class AdditionalResolver:
-    """`_additional` of an object."""
+    """The resolver for the `_additional` field of an object."""
 
     row: Row
 
@@ -184,7 +193,7 @@ class AdditionalResolver:
                 return self._of_search(name)
 
     def _of_search(self, name: str) -> Any:
-        """Return a field that the search has set, or null."""
+        """Return `distance`, `certainty`, `score` or `explainScore`, or None if the search did not compute it."""
         row = self.row
         match name:
             case "distance" if row.distance is not None:
@@ -201,11 +210,11 @@ class AdditionalResolver:
 
 @dataclass(frozen=True, slots=True)
 class GroupResolver:
-    """A result that is a group. Its properties are null."""
+    """The resolver for one group in the results of a `Get` query with `groupBy`. Its properties are null."""
 
     group: RowGroup
     has_vectors: bool
-    """Servers return the vectors of hits only if the query also selects the vector beside the group."""
+    """True if the query selects `vector` next to `group`. Only then do servers return the vectors of the hits."""
 
     @property
     def type_name(self) -> str:
@@ -213,7 +222,7 @@ class GroupResolver:
         return RowResolver(self.group.hits[0]).type_name
 
     def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
-        """Return `_additional`, which has the group."""
+        """Return the group's data for the field `_additional`, and None for every other field."""
         if name != "_additional":
             return None
         group = self.group
@@ -230,7 +239,7 @@ class GroupResolver:
 
 @dataclass(frozen=True, slots=True)
 class AggregateResolver:
-    """One result of `Aggregate`."""
+    """The resolver for one result of `Aggregate`."""
 
     aggregated: ObjectMetrics
 
@@ -245,7 +254,7 @@ class AggregateResolver:
 
 @dataclass(frozen=True, slots=True)
 class StatisticsResolver:
-    """A property in `Aggregate`."""
+    """The resolver for the statistics of one property in `Aggregate`."""
 
     statistics: Statistics
 

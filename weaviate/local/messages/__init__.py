@@ -1,1 +1,1 @@
-"""The message API: what weaviate-client 4 sends by gRPC, and this client over HTTP."""
+"""Local mode's message API: the protobuf calls that weaviate-client 4 sends over gRPC, and this client over HTTP."""

@@ -27,7 +27,10 @@ if TYPE_CHECKING:
 
 
 def answer_batch_objects(server: ServerState, request: JsonObject) -> JsonObject:
-    """Add or replace objects. One that fails does not stop the others."""
+    """Answer a `BatchObjectsRequest`: add or replace objects.
+
+    Each failed object gets an error, and the rest are stored.
+    """
     bodies: dict[int, JsonObject] = {}
     errors: dict[int, str] = {}
     for index, message in enumerate(request["objects"]):
@@ -41,7 +44,7 @@ def answer_batch_objects(server: ServerState, request: JsonObject) -> JsonObject
 
 
 def _object_body(message: JsonObject, store: Store) -> JsonObject:
-    """Return a `BatchObject` in the form of the REST API."""
+    """Convert a `BatchObject` message to an object body of the REST API."""
     properties = _property_values(message["properties"])
     for name, value in properties.items():
         if not _has_finite_numbers(value):
@@ -57,7 +60,7 @@ def _object_body(message: JsonObject, store: Store) -> JsonObject:
 
 
 def _property_values(message: JsonObject | None) -> JsonObject:
-    """Return the properties of an object or a nested object, which messages have in a field for each type."""
+    """Merge the property values of an object or nested object into one dict. The message has a field for each type."""
     if message is None:
         return {}
     values: JsonObject = message["nonRefProperties"] or {}
@@ -75,7 +78,7 @@ def _property_values(message: JsonObject | None) -> JsonObject:
 
 
 def _has_finite_numbers(value: Any) -> bool:
-    """Return False for a value that messages can have, but JSON can't."""
+    """Return False if a value contains NaN or infinity, which protobuf allows but JSON does not."""
     if is_object(value):
         return all(map(_has_finite_numbers, value.values()))
     if is_list(value):
@@ -98,7 +101,7 @@ def _references_of(message: JsonObject, store: Store) -> JsonObject:
 
 
 def answer_batch_references(server: ServerState, request: JsonObject) -> JsonObject:
-    """Add references. One that fails does not stop the others."""
+    """Answer a `BatchReferencesRequest`. Each failed reference gets an error, and the rest are stored."""
     errors: list[JsonObject] = []
     for index, each in enumerate(request["references"]):
         body = {
@@ -112,7 +115,7 @@ def answer_batch_references(server: ServerState, request: JsonObject) -> JsonObj
 
 
 def answer_batch_delete(server: ServerState, request: JsonObject) -> JsonObject:
-    """Delete what a filter finds. The objects of a dry run count as successful, unlike in the REST API."""
+    """Delete the objects that match a filter. In a dry run they count as successful, unlike in the REST API."""
     store, tenant = server.store, request["tenant"] or ""
     collection = store.require(request["collection"])
     if request["filters"] is None:
@@ -134,18 +137,21 @@ def answer_batch_delete(server: ServerState, request: JsonObject) -> JsonObject:
     }
 
 
-# The method `BatchStream`, made of calls of `BatchObjects` and `BatchReferences`, because HTTP has no such streams.
+# The method `BatchStream`. It is built on `BatchObjects` and `BatchReferences`, because the HTTP API has no streams.
 
 
 class BatchStream:
-    """One stream. `call` takes a method and an encoded request, and returns the reply or raises `RefusedCall`."""
+    """One call of the streaming method `BatchStream`, implemented with unary batch calls.
+
+    `call` takes a method name and an encoded request. It returns the encoded reply, or raises `RefusedCall`.
+    """
 
     def __init__(self, call: Callable[[str, bytes], bytes]) -> None:
         self.call = call
         self.options: JsonObject = {}
 
     def replies(self, requests: Iterable[bytes]) -> Iterator[bytes]:
-        """Yield the replies to the requests, until one says stop."""
+        """Yield the encoded replies to a stream of encoded requests, until a request has the field `stop`."""
         for request in requests:
             if _contents("BatchStreamRequest", "stop", request):
                 return
@@ -156,7 +162,7 @@ class BatchStream:
                 yield from (encode("BatchStreamReply", reply) for reply in self.store(data))
 
     def store(self, data: bytes) -> Iterator[JsonObject]:
-        """Confirm that objects and references have arrived, store them, and yield the result of each."""
+        """Yield an acknowledgment for the objects and references in `data`, then store them and yield their results."""
         objects, references = _items_of("objects", data), _items_of("references", data)
         uuids = [b"".join(_contents("BatchObject", "uuid", each)).decode() for each in objects]
         sources = [decode("BatchReference", each) for each in references]
@@ -168,7 +174,7 @@ class BatchStream:
             yield _results("beacon", beacons, self.send("references", references))
 
     def send(self, kind: str, items: list[bytes]) -> dict[int, str]:
-        """Store objects or references, and return the errors by position."""
+        """Send encoded items in one batch call, and return the errors by index. `kind` is "objects" or "references"."""
         method = f"Batch{kind.title()}"
         fields = [encode_field(f"{method}Request", kind, each) for each in items]
         try:
@@ -179,20 +185,26 @@ class BatchStream:
 
 
 def _results(key: str, names: list[str], errors: dict[int, str]) -> JsonObject:
-    """Return the reply that says which items were stored."""
+    """Build the stream reply that lists the stored and failed items.
+
+    `key` is "uuid" or "beacon", and `names` its values.
+    """
     failed = [{key: names[index], "error": error} for index, error in errors.items()]
     stored = [{key: name} for index, name in enumerate(names) if index not in errors]
     return {"results": {"errors": failed, "successes": stored}}
 
 
 def _items_of(kind: str, data: bytes) -> list[bytes]:
-    """Return the objects or references of a request."""
+    """Return the encoded items of a `BatchStreamRequestData` message. `kind` is "objects" or "references"."""
     name = "BatchStreamRequestData"
     return _contents(f"{name}{kind.title()}", "values", b"".join(_contents(name, kind, data)))
 
 
 def _contents(name: str, field: str, message: bytes) -> list[bytes]:
-    """Return the values of a field without decoding them, so that a newer server gets all that its client sent."""
+    """Return the raw bytes of each occurrence of `field` in an encoded message of the type `name`.
+
+    The values are not decoded, so that fields unknown to this package still reach a newer server.
+    """
     wanted, end = field_key(name, field), 0
     found: list[bytes] = []
     while end < len(message):

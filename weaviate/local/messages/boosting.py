@@ -1,4 +1,4 @@
-"""The message `Boost`: move results up or down by their properties, without removing any."""
+"""The message `Boost`: reorder search results by their property values, without removing any results."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 Scores: TypeAlias = dict[int, float]
-"""Scores from 0 to 1 by the position of a row. Missing ones are 0."""
+"""Scores from 0 to 1, keyed by the index of a row. A missing row has the score 0."""
 
 DEFAULT_DEPTH = 100
 """The number of search results that are scored again."""
@@ -47,7 +47,10 @@ MODIFIERS: Mapping[str, Callable[[float], float]] = {
 
 
 class Boosting:
-    """A boost. `weight` is its share in the new score, the search has the rest."""
+    """A validated `Boost` message, which rescores search results.
+
+    `weight` is the boost's share of the new score, from 0 to 1. The rest comes from the search's own score.
+    """
 
     def __init__(self, message: JsonObject, collection: Collection, store: Store) -> None:
         self.collection = collection
@@ -63,7 +66,10 @@ class Boosting:
             raise Refusal(f"a boost needs 1 to {MAX_CONDITIONS} conditions, {len(self.conditions)} were given")
 
     def rescore(self, rows: Sequence[Row], *, by_distance: bool) -> list[Row]:
-        """Return the rows with scores from 1 down to 0. Equal ones are sorted by id."""
+        """Return the rows with boosted scores, normalized from 1 down to 0 and in that order. Ties are sorted by id.
+
+        `by_distance` takes a row's original relevance from its distance instead of its score.
+        """
         relevance = [-(row.distance or 0.0) if by_distance else row.score or 0.0 for row in rows]
         totals = [(1 - self.weight) * score for score in normalized(dict(enumerate(relevance))).values()]
         weights: list[float] = [condition["weight"] or 1.0 for condition in self.conditions]
@@ -76,7 +82,7 @@ class Boosting:
         return [replace(rows[position], score=scores[position]) for position in order]
 
     def scores(self, condition: JsonObject, rows: Sequence[Row]) -> Scores:
-        """Return how well the rows meet one condition."""
+        """Score the rows from 0 to 1 for one condition: a filter, a property value, or a numeric or time decay."""
         if "filter" in condition:
             where = where_of(condition["filter"], self.collection, self.store)
             clause = parse_filter(where, self.collection, self.store)
@@ -94,7 +100,10 @@ class Boosting:
         raise Refusal("a condition of a boost needs a filter, a decay or a property value")
 
     def values(self, function: JsonObject, rows: Sequence[Row], *data_types: str) -> dict[int, Any]:
-        """Return the values of a function's property by the positions of the rows that have one."""
+        """Return the values of the property that a boost function names, by row index, for rows that have a value.
+
+        Raises `Refusal` unless the property has one of `data_types`.
+        """
         name = function["property"]
         data_type = self.collection.require_property(name)["dataType"][0]
         if data_type not in data_types:
@@ -103,7 +112,10 @@ class Boosting:
         return _values_of(name, rows)
 
     def origin(self, text: str) -> float:
-        """Return a time in seconds since 1970. Without a time zone it is in UTC."""
+        """Convert the origin of a time decay to seconds since 1970.
+
+        "" and "now" mean now, and the default zone is UTC.
+        """
         if text in ("", "now"):
             return self.store.now() / 1000
         try:
@@ -114,7 +126,7 @@ class Boosting:
 
 
 def _values_of(name: str, rows: Sequence[Row]) -> dict[int, Any]:
-    """Return the values of a property by the positions of the rows that have one."""
+    """Return the values of the property `name` by row index, for rows that have a value."""
     return {at: row.stored.properties[name] for at, row in enumerate(rows) if name in row.stored.properties}
 
 
@@ -123,7 +135,10 @@ def _properties_in(clause: WhereClause) -> set[str]:
 
 
 def _passing(clause: WhereClause, rows: Sequence[Row]) -> set[int]:
-    """Return the positions of the rows that pass. Unlike `where`, a boost compares whole values, and no lists."""
+    """Return the indexes of the rows that match a boost's filter.
+
+    Unlike `where`, a boost compares whole values instead of tokens, and does not support lists.
+    """
     if clause.operands:
         first, *others = (_passing(each, rows) for each in clause.operands)
         if clause.operator == "Not":
@@ -137,7 +152,10 @@ def _passing(clause: WhereClause, rows: Sequence[Row]) -> set[int]:
 
 
 def _decayed(values: Mapping[int, float], function: JsonObject) -> Scores:
-    """Score values by their distance from `origin`: 1 up to `offset`, and `decayValue` one `scale` further."""
+    """Score values by their distance from the decay function's `origin`.
+
+    The score is 1 up to a distance of `offset`, and falls to `decayValue` at a distance of `offset + scale`.
+    """
     scale, offset, remaining = function["scale"], function["offset"] or 0, function["decayValue"] or 0.5
     if not (scale > 0 and 0 < remaining <= 1):
         raise Refusal(

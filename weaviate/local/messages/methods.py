@@ -1,4 +1,4 @@
-"""The methods of the message API: an encoded request in, an encoded reply out."""
+"""Dispatch encoded requests of the message API, and implement the methods `Aggregate` and `TenantsGet`."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ FIGURES = {
     "text": ("count",),
     "reference": ("pointingTo",),
 }
-"""The kinds of statistics. Servers return the figures of numbers and dates on request, the others always."""
+"""The statistics for each kind of property. Servers return them on request for numbers and dates, otherwise always."""
 
 
 def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
@@ -46,7 +46,7 @@ def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
     for name in arguments.keys() & SEARCHES:
         if len(Near(name, arguments[name]).targets) > 1:
             raise Refusal(f"aggregates with {name} search a single vector, several target vectors was given")
-        # Without a search, the server ignores `objectLimit` in messages. GraphQL refuses it.
+        # Without a search, the server ignores `objectLimit` in messages. GraphQL rejects it.
         arguments["objectLimit"] = request["objectLimit"]
     wanted: dict[str, JsonObject] = {
         uncapitalised(each["property"]): each[kind]
@@ -66,7 +66,7 @@ def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
 
 
 def _result_of(aggregated: ObjectMetrics, wanted: Mapping[str, JsonObject], *, counted: bool) -> JsonObject:
-    """Return the number of objects, and the statistics of their properties."""
+    """Build an aggregate result with the object count (0 unless `counted`) and the `wanted` properties' statistics."""
     found = [{"property": name, **_figures_of(aggregated.statistics(name), asked)} for name, asked in wanted.items()]
     return {
         "objectsCount": len(aggregated.objects) if counted else 0,
@@ -75,7 +75,10 @@ def _result_of(aggregated: ObjectMetrics, wanted: Mapping[str, JsonObject], *, c
 
 
 def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
-    """Return the figures of a property under their kind, which the schema decides, not the request."""
+    """Return a property's statistics as `{kind: statistics}`, such as `{"int": {...}}`.
+
+    The kind comes from the property's data type in the schema, not from the request `asked`.
+    """
     definition = statistics.definition
     kind: str = "reference" if is_reference(definition) else definition["dataType"][0].removesuffix("[]")
     if kind not in FIGURES:
@@ -87,7 +90,7 @@ def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
         whole = ("sum", "mode", "minimum", "maximum")
         figures |= {name: int64(figures[name]) for name in whole if figures.get(name) is not None}
     elif kind == "boolean":
-        # The percentages of no objects are NaN in messages, where GraphQL has null.
+        # Without objects, percentages are NaN in messages, and null in GraphQL.
         figures = {name: nan if value is None else value for name, value in figures.items()}
     elif kind == "text" and (items := statistics.figure("topOccurrences", asked.get("topOccurencesLimit"))):
         figures["topOccurences"] = {"items": items}  # the server's spelling
@@ -95,7 +98,10 @@ def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
 
 
 def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObject:
-    """Return the value of a group in its own type. Integers are numbers, as on the server."""
+    """Build a group's `groupedBy` field, with `value` as a number, boolean or text.
+
+    Integers become floats, as on servers.
+    """
     match collection.properties[path[0]]["dataType"][0].removesuffix("[]"):
         case "int" | "number":
             return {"path": path, "number": float(value)}
@@ -109,7 +115,7 @@ def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObje
 
 
 def answer_message(server: ServerState, method: str, content: bytes) -> bytes:
-    """Answer a call of one of `METHODS`. The caller holds the lock of the store."""
+    """Decode a request for one of `METHODS`, and return the encoded reply. The caller must hold the store's lock."""
     started = time.perf_counter()
     try:
         request = decode(f"{method}Request", content)
@@ -120,7 +126,7 @@ def answer_message(server: ServerState, method: str, content: bytes) -> bytes:
 
 
 def _answer_tenants_get(server: ServerState, request: JsonObject) -> JsonObject:
-    """List the tenants of a class: all, or those of the given names that exist."""
+    """List the tenants of a class with their statuses. If the request names tenants, list only those that exist."""
     collection = server.store.require(request["collection"])
     collection.check_multi_tenant()
     if "names" in request and not request["names"]["values"]:

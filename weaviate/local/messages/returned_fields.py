@@ -19,14 +19,14 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 Chosen: TypeAlias = "dict[str, tuple[str, Chosen]]"
-"""Properties by name, each with its data type and the properties that are chosen inside it."""
+"""The properties to return. Maps each name to its data type and the nested properties to return."""
 
 VALUE_KINDS = {"boolean": "bool", "geoCoordinates": "geo", "phoneNumber": "phone", "blobHash": "blob"}
 """The data types that have another name in the message `Value`."""
 
 
 class ReturnedFields:
-    """A `PropertiesRequest` and a `MetadataRequest`, checked against a class."""
+    """The properties, references and metadata that a search asks for. Builds the result message for each object."""
 
     def __init__(
         self, store: Store, collection: Collection, properties: JsonObject | None, metadata: JsonObject | None
@@ -60,7 +60,7 @@ class ReturnedFields:
         }
 
     def referenced(self, source: Row, name: str) -> list[JsonObject]:
-        """Return the objects of this class that a reference property points to."""
+        """Return a `PropertiesResult` for each object of this class that the reference `name` of `source` points to."""
         targets = [parse_beacon(each["beacon"]) for each in source.stored.properties.get(name, ())]
         return [
             {**self.properties(row), "metadata": self.metadata(row)}
@@ -89,7 +89,10 @@ class ReturnedFields:
         return found
 
     def vectors(self, row: Row) -> JsonObject:
-        """Return the vectors of an object. `vector` asks for all of them."""
+        """Return the requested vectors of an object as `MetadataResult` fields.
+
+        The flag `vector` requests all vectors.
+        """
         names = self.collection.vector_indexes if self.wanted.get("vector") else self.wanted.get("vectors", ())
         found = ((name, row.partition.vector(row.stored.document, name)) for name in names)
         messages = {name: vector_message(name, vector) for name, vector in found if vector}
@@ -115,7 +118,7 @@ def _chosen_values(collection: Collection, request: JsonObject | None) -> Chosen
 
 
 def all_values(definitions: Iterable[Mapping[str, Any]]) -> Chosen:
-    """Choose all properties but references and blobs, which are only returned by name."""
+    """Select all properties except references and blobs, which are returned only if a request names them."""
     return {
         each["name"]: _whole_value(each)
         for each in definitions
@@ -124,14 +127,14 @@ def all_values(definitions: Iterable[Mapping[str, Any]]) -> Chosen:
 
 
 def _whole_value(definition: Mapping[str, Any]) -> tuple[str, Chosen]:
-    """Choose a property with all that is in it."""
+    """Select a whole property: return its data type and its nested properties. Raises `Refusal` for a reference."""
     if is_reference(definition):
         raise Refusal(f"property '{definition['name']}' is a reference: ask for it among the references")
     return definition["dataType"][0], all_values(definition.get("nestedProperties", ()))
 
 
 def _part_of_value(definition: Mapping[str, Any], request: JsonObject) -> tuple[str, Chosen]:
-    """Choose some properties of an object property. Unknown ones are left out, as on the server."""
+    """Select the nested properties that `request` names. Unknown names are ignored, as on the server."""
     data_type: str = definition["dataType"][0]
     if data_type not in NESTED:
         raise Refusal(f"property '{definition['name']}' has no nested properties: its data type is {data_type}")
@@ -146,7 +149,7 @@ def _part_of_value(definition: Mapping[str, Any], request: JsonObject) -> tuple[
 
 
 def _value_message(value: Any, data_type: str, inside: Chosen) -> JsonObject:
-    """Return the message `Value`."""
+    """Convert a stored property value to a `Value` message. `inside` selects the nested properties of an object."""
     if value is None:
         return {"nullValue": 0}
     base = data_type.removesuffix("[]")
@@ -159,7 +162,7 @@ def _value_message(value: Any, data_type: str, inside: Chosen) -> JsonObject:
 
 
 def _item_of(value: Any, base: str, inside: Chosen) -> Any:
-    """Return a value that is no list."""
+    """Convert a single value, or one item of a list, for a `Value` message. `base` is its data type without `[]`."""
     if base == "object":
         return {"fields": {name: _value_message(value[name], *inside[name]) for name in inside if name in value}}
     return int64(value) if base == "int" else value

@@ -1,4 +1,4 @@
-"""Turn the searches in a message into the arguments that `weaviate.local.search` takes."""
+"""Convert the searches in a message to the GraphQL-style arguments that `weaviate.local.search` takes."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ COMBINATIONS = {
 
 
 def search_arguments(request: JsonObject, collection: Collection, store: Store) -> JsonObject:
-    """Return tenant, filter and search of a `SearchRequest` or an `AggregateRequest`."""
+    """Convert the tenant, filter and search of a `SearchRequest` or `AggregateRequest` to GraphQL-style arguments."""
     for field, feature in MODULE_FEATURES.items():
         if request.get(field) is not None:
             raise Refusal(lacking(feature))
@@ -54,30 +54,30 @@ def search_arguments(request: JsonObject, collection: Collection, store: Store) 
 
 
 def _near_vector(message: JsonObject, collection: Collection) -> JsonObject:
-    """Return the argument `nearVector`."""
+    """Convert a `NearVector` message to the GraphQL-style argument `nearVector`."""
     vectors = _query_vectors(message, collection)
     return {**_thresholds(message), **vectors, **_targets(message, vectors.get("vectorPerTarget"))}
 
 
 def _near_object(message: JsonObject, _collection: Collection) -> JsonObject:
-    """Return the argument `nearObject`."""
+    """Convert a `NearObject` message to the GraphQL-style argument `nearObject`."""
     if not message["id"]:
         raise Refusal("nearObject needs an id")
     return {**_thresholds(message), **_targets(message), "id": message["id"]}
 
 
 def _near_text(message: JsonObject, _collection: Collection) -> JsonObject:
-    """Return the argument `nearText`."""
+    """Convert a near-text message to the GraphQL-style argument `nearText`."""
     return {**_thresholds(message), **_targets(message), **_concepts(message)}
 
 
 def _bm25(message: JsonObject, _collection: Collection) -> JsonObject:
-    """Return the argument `bm25`."""
+    """Convert a BM25 message to the GraphQL-style argument `bm25`."""
     return {**_keywords(message), "searchOperator": _keyword_operator(message["searchOperator"])}
 
 
 def _hybrid(message: JsonObject, collection: Collection) -> JsonObject:
-    """Return the argument `hybrid`. The search in it has no target vectors of its own."""
+    """Convert a `Hybrid` message to the GraphQL-style argument `hybrid`. A sub-search's own targets are ignored."""
     inner: dict[str, JsonObject] = {}
     if message["nearVector"] is not None:
         inner["nearVector"] = {
@@ -115,7 +115,10 @@ def _thresholds(message: JsonObject) -> JsonObject:
 
 
 def _only_vector(message: JsonObject) -> list[float] | None:
-    """Return the vector that a search has for all its targets."""
+    """Return a search's single query vector, which applies to all targets, or None.
+
+    Raises `Refusal` if it has several.
+    """
     if len(message["vectors"]) > 1:
         raise Refusal(f"a search takes one vector, {len(message['vectors'])} were given: give each one a target vector")
     return vector_of(message["vectors"][0] if message["vectors"] else message) or None
@@ -134,7 +137,10 @@ def _query_vectors(message: JsonObject, collection: Collection) -> JsonObject:
 
 
 def _targets(message: JsonObject, vectors: Mapping[str, list[Any]] | None = None) -> JsonObject:
-    """Return `targets`, which names a target once for each of its vectors."""
+    """Return the argument `targets` in a dict, or `{}` if the search names no target vectors.
+
+    `vectors` has the query vectors by target. A target's name is repeated once for each of its query vectors.
+    """
     given: JsonObject = message["targets"] or {"targetVectors": message["targetVectors"]}
     names: list[str] = given["targetVectors"]
     if vectors:
@@ -154,7 +160,7 @@ def _targets(message: JsonObject, vectors: Mapping[str, list[Any]] | None = None
 
 
 def _concepts(message: JsonObject) -> JsonObject:
-    """Return the texts of `nearText`, and what their vector is moved by."""
+    """Return the `concepts`, `moveTo` and `moveAwayFrom` arguments of a near-text message."""
     moves = {
         name: {"force": move["force"], "concepts": move["concepts"], "objects": [{"id": id} for id in move["uuids"]]}
         for name, move in (("moveTo", message["moveTo"]), ("moveAwayFrom", message["moveAway"]))
@@ -169,7 +175,10 @@ def _keywords(message: JsonObject) -> JsonObject:
 
 
 def _keyword_operator(message: JsonObject | None) -> JsonObject | None:
-    """Return how many of the keywords must match."""
+    """Convert a keyword search's operator message to its GraphQL-style form.
+
+    The operator says which words must match.
+    """
     return message and {**message, "operator": operator_name(message["operator"])}
 
 
@@ -177,7 +186,7 @@ def _keyword_operator(message: JsonObject | None) -> JsonObject | None:
 
 
 def where_of(filters: JsonObject, collection: Collection, store: Store) -> JsonObject:
-    """Return the `where` clause of a filter. `parse_filter` checks it."""
+    """Convert a `Filters` message to a `where` clause of the REST API. `parse_filter` validates the clause later."""
     operator = operator_name(filters["operator"])
     if operator in BRANCHES:
         return {"operator": operator, "operands": [where_of(each, collection, store) for each in filters["filters"]]}
@@ -187,12 +196,12 @@ def where_of(filters: JsonObject, collection: Collection, store: Store) -> JsonO
 
 
 def operator_name(value: object) -> str:
-    """Return `NotEqual` for `OPERATOR_NOT_EQUAL`."""
+    """Convert an operator's protobuf name to its GraphQL name, such as `OPERATOR_NOT_EQUAL` to `NotEqual`."""
     return str(value).removeprefix("OPERATOR_").title().replace("_", "")
 
 
 def _path_of(target: JsonObject | None, collection: Collection, store: Store) -> list[str]:
-    """Return a property, or the way to it through references."""
+    """Convert a filter's target to a `where` path, such as `["title"]` or `["author", "Person", "name"]`."""
     if not target:
         raise Refusal("the filter has no target: name a property")
     if "property" in target:
@@ -206,7 +215,7 @@ def _path_of(target: JsonObject | None, collection: Collection, store: Store) ->
 
 
 def linked_class(definition: Mapping[str, Any], named: str, store: Store) -> Collection:
-    """Return the class that a reference leads to. It must be named if there are several."""
+    """Return the target class of a reference property. If the property has several, `named` must choose the class."""
     name, classes = definition["name"], definition["dataType"]
     if not is_reference(definition):
         raise Refusal(f"property '{name}' is not a reference")
@@ -216,7 +225,7 @@ def linked_class(definition: Mapping[str, Any], named: str, store: Store) -> Col
 
 
 def _data_type_at(path: Sequence[str], collection: Collection, store: Store) -> str:
-    """Return the data type of what a filter compares. References are compared by their number."""
+    """Return the data type of the value at a filter's `path`. It is "int" for a reference, whose count is compared."""
     name = path[-1]
     # Unlike GraphQL, messages know the uuid only as `_id`, and take times only as dates, not as milliseconds:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/filters.go#L303-L306
@@ -231,7 +240,7 @@ def _data_type_at(path: Sequence[str], collection: Collection, store: Store) -> 
 
 
 def _compared_value(filters: JsonObject, data_type: str) -> JsonObject:
-    """Return the value of a filter under its key in `where`."""
+    """Return a filter's value with its `where` key, such as `{"valueInt": 3}`, or `{}` if it has no value."""
     key = next((key for key in filters if key.startswith("value")), None)
     if key is None:
         return {}
@@ -245,7 +254,10 @@ def _compared_value(filters: JsonObject, data_type: str) -> JsonObject:
 
 
 def _number_of(value: float | str, data_type: str) -> float:
-    """Return a number for an int or number property. Servers also take its text."""
+    """Convert a filter value for an `int` or `number` property to a float.
+
+    Like servers, this accepts numeric strings.
+    """
     try:
         number = float(value)
     except ValueError:
@@ -255,7 +267,7 @@ def _number_of(value: float | str, data_type: str) -> float:
     return number
 
 
-# Vectors and other lists of numbers as messages have them: in little-endian bytes.
+# Messages encode vectors and other lists of numbers as little-endian bytes.
 
 
 MULTI_VECTOR = "VECTOR_TYPE_MULTI_FP32"
@@ -267,17 +279,20 @@ def pack(code: Literal["f", "d", "q"], numbers: Sequence[float]) -> bytes:
 
 
 def unpack(code: Literal["f", "d"], data: bytes) -> list[float]:
-    """Decode float32 or float64 numbers. The bytes of an incomplete one are dropped, as on the server."""
+    """Decode float32 or float64 numbers. Leftover bytes at the end are dropped, as on the server."""
     return list(struct.unpack_from(f"<{len(data) // struct.calcsize(code)}{code}", data))
 
 
 def int64(number: float) -> int:
-    """Return a stored integer. Rounding to float64 may have moved it out of the range."""
+    """Convert a stored number to an integer, clamped to the int64 range, which rounding to float64 can exceed."""
     return max(-(2**63), min(int(number), 2**63 - 1))
 
 
 def vector_of(message: JsonObject) -> list[Any]:
-    """Return the vector or multi-vector in `vectorBytes`, or in the older `vector`. It is empty without both."""
+    """Decode the vector or multi-vector in `vectorBytes`, or in the older field `vector`.
+
+    Returns `[]` if both are empty.
+    """
     if message.get("type") == MULTI_VECTOR:
         return several_vectors(message)
     numbers: list[Any] = unpack("f", message["vectorBytes"]) or message.get("vector", [])

@@ -1,4 +1,4 @@
-"""The method `Search`: listings and searches, in groups or not."""
+"""The method `Search` of the message API: list or search objects, optionally in groups."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def answer_search(server: ServerState, request: JsonObject) -> JsonObject:
 
 
 class SearchCall:
-    """A checked `SearchRequest`."""
+    """One call of the method `Search`. The constructor validates the `SearchRequest`, and `reply` runs it."""
 
     def __init__(self, server: ServerState, request: JsonObject) -> None:
         self.server = server
@@ -49,7 +49,7 @@ class SearchCall:
         self.arguments = search_arguments(request, self.collection, server.store)
         field = next((field for field in SEARCHES if request.get(field) is not None), "")
         self.kind = field.removesuffix("Search")
-        """The name of the search among the arguments, empty for a listing."""
+        """The key of the search in `arguments`, such as "bm25". Empty for a listing without a search."""
         if self.kind and request["sortBy"]:
             raise Refusal(f"sorting cannot be combined with search: the results of {self.kind} are in its own order")
         self.modules = ModuleCalls(request)
@@ -78,7 +78,7 @@ class SearchCall:
         return reply
 
     def returned_fields(self, metadata: JsonObject) -> ReturnedFields:
-        """Return the properties of the request, with some metadata."""
+        """Return the fields to return: the requested properties, those that modules read, and the given `metadata`."""
         returned = ReturnedFields(self.server.store, self.collection, self.request["properties"], metadata)
         used = map(self.collection.require_property, self.modules.used_properties(self.collection))
         returned.values = all_values(used) | returned.values
@@ -97,7 +97,10 @@ class SearchCall:
         return results
 
     def rows(self) -> list[Row]:
-        """Return the page of the request. A boost decides what is on it, MMR chooses among that."""
+        """Return the requested page of results.
+
+        A boost is applied before pagination, and MMR selects within the page.
+        """
         boost, end = self.request["boost"], self.offset + self.limit
         boosting = None if boost is None else Boosting(boost, self.collection, self.server.store)
         by_distance = self.kind.startswith("near")
@@ -123,13 +126,19 @@ class SearchCall:
         return diversify(rows, target, limit, self.mmr["balance"] or 0.0, by_distance=by_distance)
 
     def hidden_properties(self, boosting: Boosting) -> list[str]:
-        """Return the properties that a server's boost misses: those not returned, unless keywords alone search."""
+        """Return the properties that the boost reads, but that a real server's boost would not see.
+
+        Because of a server bug, a boost sees only the returned properties, except in a pure keyword search.
+        """
         if self.kind == "bm25" or self.near.argument.get("alpha") == 0:
             return []
         return sorted((boosting.read & self.collection.properties.keys()) - self.returned_fields({}).values.keys())
 
     def note_late_threshold(self, boosting: Boosting, candidates: list[Row], page: list[Row]) -> None:
-        """Note the fault that objects beyond the threshold of a vector search take part in its boost."""
+        """Record a warning if the server bug `BOOST_THRESHOLD` would change this page.
+
+        A real server also boosts objects beyond the distance threshold of a vector search, and removes them later.
+        """
         if self.too_far and not self.hidden_properties(boosting):
             boosted = boosting.rescore([*candidates, *self.too_far], by_distance=True)[self.offset :][: self.limit]
             near = {each.stored.id for each in candidates}
@@ -137,7 +146,7 @@ class SearchCall:
                 self.server.store.faults.append(server_faults.BOOST_THRESHOLD.about())
 
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
-        """Group the results."""
+        """Run the search, and return its results in groups, as `group_by` specifies."""
         if not self.kind.startswith("near"):
             return group_by_words(self.rows(), group_by, self.collection)
         if self.mmr is not None or self.request["boost"] is not None:
@@ -145,7 +154,10 @@ class SearchCall:
         return [each for each in self.search(self.offset, self.limit, group_by) if isinstance(each, RowGroup)]
 
     def grouped_reply(self, message: JsonObject) -> JsonObject:
-        """Return a `GroupByResult` for each group. Its objects always have the property that they are grouped by."""
+        """Run a search with `groupBy`, and return the reply.
+
+        Each object includes the property that it is grouped by.
+        """
         if not self.kind or len(message["path"]) != 1:
             raise Refusal(f"groupBy needs a search, and a path of one property, {message['path']} was given")
         returned = self.returned_fields({name: self.metadata[name] for name in HIT_METADATA if name in self.metadata})
@@ -165,7 +177,7 @@ class SearchCall:
         return {"groupByResults": results, **self.modules.reply_fields(groups, has_groups=True)}
 
     def profile(self, seconds: float) -> JsonObject:
-        """Return the `QueryProfile`. It has only the time of the whole search: the server's steps don't exist here."""
+        """Build the reply's `QueryProfile`. It has only the total time, because local mode lacks the server's steps."""
         parts = {"": ["object"], "bm25": ["keyword"], "hybrid": ["vector", "keyword"]}.get(self.kind, ["vector"])
         searches = {part: {"details": {"total_took": f"{seconds * 1000:.3f}ms"}} for part in parts}
         shards = self.collection.partition(self.request["tenant"]).shards
@@ -176,7 +188,10 @@ class SearchCall:
 
 
 class ModuleCalls:
-    """The module options of a `SearchRequest`. Clients for servers before 1.27 use other fields for texts."""
+    """The rerank and generative options of a `SearchRequest`. Runs them, and builds their fields of the reply.
+
+    Clients for servers before 1.27 use older fields for prompts and generated texts.
+    """
 
     def __init__(self, request: JsonObject) -> None:
         self.rerank: JsonObject | None = request["rerank"]
@@ -193,7 +208,7 @@ class ModuleCalls:
         self.generate = {"singleResult": single, "groupedResult": grouped}
 
     def used_properties(self, collection: Collection) -> list[str]:
-        """Return the properties that the modules read. Servers return them, whether they are asked for or not."""
+        """Return the properties that reranking and generation read. Servers return them even if not requested."""
         names: list[str] = [self.rerank["property"]] if self.rerank else []
         if self.generate:
             names += PLACEHOLDER.findall(self.generate["singleResult"].get("prompt") or "")
@@ -202,13 +217,13 @@ class ModuleCalls:
         return [name.strip() for name in names]
 
     def apply(self, server: ServerState, results: Sequence[ResultT]) -> Sequence[ResultT]:
-        """Rerank and generate."""
+        """Rerank the results and add generated texts to them, if the request asks for that."""
         if self.rerank is not None:
             results = rerank(server, results, self.rerank)
         return generate(server, results, self.generate) if self.generate else results
 
     def extend_result(self, message: JsonObject, row: Row) -> JsonObject:
-        """Return a `SearchResult` with score and text."""
+        """Return the `SearchResult` message with the row's rerank score and generated text added."""
         metadata: JsonObject = dict(message["metadata"])
         if row.rerank_score is not None:
             metadata |= {"rerankScore": row.rerank_score, "rerankScorePresent": True}
@@ -219,12 +234,12 @@ class ModuleCalls:
         return {**message, "metadata": metadata, "generative": generative}
 
     def group_fields(self, group: RowGroup) -> JsonObject:
-        """Return score and text of a `GroupByResult`."""
+        """Return the rerank score and the generated text of a group, as fields of a `GroupByResult`."""
         score = None if group.rerank_score is None else {"score": group.rerank_score}
         return {"rerank": score, "generative": self._reply(group, "singleResult") or None}
 
     def reply_fields(self, results: Sequence[Row | RowGroup], *, has_groups: bool) -> JsonObject:
-        """Return the text of the grouped task as a `SearchReply` has it."""
+        """Return the `SearchReply` field with the text generated for the grouped task, or `{}` if there is none."""
         if not results or not (text := self._reply(results[0], "groupedResult")):
             return {}
         if self.has_old_fields or has_groups:
@@ -232,7 +247,10 @@ class ModuleCalls:
         return {"generativeGroupedResults": {"values": [text]}}
 
     def _reply(self, result: Row | RowGroup, name: str) -> JsonObject:
-        """Return a `GenerativeReply`. It has no field for errors, so one failure fails the search."""
+        """Return a result's `GenerativeReply` for `name`, "singleResult" or "groupedResult", or `{}` if there is none.
+
+        The message has no field for errors, so a failed generation raises `Refusal` and fails the whole search.
+        """
         generated = (result.generated or {}).get(name)
         if generated is None:
             return {}

@@ -28,33 +28,42 @@ ONLY = ""
 SHARD_LETTERS = string.ascii_letters + string.digits
 
 FEW_WORDS = 3
-"""A server finds an unchanged text equal only if two Go maps list its words in the same order. With more different
-words than these, that is unlikely: https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/analyzer.go#L187
+"""The most distinct words for which a server is assumed to recognize an unchanged text in an update.
+
+A server finds the texts equal only if two Go maps list their words in the same order, which is unlikely with more
+words:
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/analyzer.go#L187
 """
 
 
 class NoPartition(Refusal):
-    """The tenant of a request is missing, unknown or inactive, or the class has no multi-tenancy."""
+    """The error for a request's tenant: it is missing, unknown or inactive, or the class has no multi-tenancy."""
 
 
 @dataclass(slots=True)
 class History:
-    """What the definition of a class does not tell. The defaults are those of classes from versions up to 0.3."""
+    """Facts about a class's past that are not in its definition.
+
+    The defaults are for classes from releases up to 0.3.
+    """
 
     text_rule: int = 1
-    """The rule for embedded texts: see `vectorizer.text_of`. It never changes, so old and new vectors fit together."""
+    """The rule for embedded texts: see `vectorizer.text_of`. It never changes, so that all vectors stay comparable."""
     late_properties: dict[str, dict[str, list[int]]] = field(default_factory=dict[str, dict[str, list[int]]])
-    """By property and tenant: the next document number and the time when the property was added."""
+    """By property and tenant: the next document number and the time when the property was added to the class."""
 
 
 class Collection:
-    """A class. `document` is its definition, as `/v1/schema` shows it. Call `changed` after every change of it."""
+    """A Weaviate class in local mode, with its tenants and their objects.
+
+    `document` is the class definition, as `/v1/schema` returns it. Call `changed` after every change to `document`.
+    """
 
     def __init__(self, document: dict[str, Any]) -> None:
         self.document = document
         self.history = History()
         self.activated: set[str] = set()
-        """The tenants that the running request has activated by using them."""
+        """The tenants that the current request has activated automatically by using them."""
         self.partitions: dict[str, Partition] = {}
         self.tenants: dict[str, str] = {}
         """The status of each tenant: HOT or COLD."""
@@ -65,7 +74,10 @@ class Collection:
         return str(self.document["class"])
 
     def changed(self) -> None:
-        """Drop all that was derived from the definition."""
+        """Clear the cached values and filter indexes that depend on the class definition.
+
+        Call this after it changes.
+        """
         for name in ("properties", "searchable", "geo_properties", "references", "vector_indexes"):
             self.__dict__.pop(name, None)
         for partition in self.partitions.values():
@@ -77,24 +89,24 @@ class Collection:
         return properties_by_name(self.document)
 
     def require_property(self, name: str) -> dict[str, Any]:
-        """Return a property, or refuse the request."""
+        """Return the definition of a property. Raises `Refusal` if the class has no such property."""
         if name not in self.properties:
             raise Refusal(f"class '{self.name}' has no property '{name}'")
         return self.properties[name]
 
     def require_reference(self, name: str) -> dict[str, Any]:
-        """Return a property that is a reference, or refuse the request."""
+        """Return the definition of a cross-reference property. Raises `Refusal` if it is missing or not a reference."""
         if not is_reference(self.require_property(name)):
             raise Refusal(f"property '{name}' is not a reference")
         return self.properties[name]
 
     @cached_property
     def searchable(self) -> dict[str, dict[str, Any]]:
-        """The properties that keyword searches look into, by name."""
+        """The definitions of the properties that are indexed for keyword search, by name."""
         return {name: each for name, each in self.properties.items() if each["indexSearchable"]}
 
     def stopwords(self, name: str) -> frozenset[str]:
-        """Return the words that searches in a text property ignore. There are none unless its tokens are words."""
+        """Return the stopwords of a text property. The set is empty unless its tokenization is `word`."""
         definition = self.properties[name]
         has_words = definition["tokenization"] == "word"
         return stopwords_of(definition, self.document["invertedIndexConfig"]) if has_words else frozenset()
@@ -110,7 +122,10 @@ class Collection:
         return [name for name, each in self.properties.items() if is_reference(each)]
 
     def classification(self, stored: StoredObject) -> dict[str, Any] | None:
-        """Return what a classification says about an object. It is stored in the references that it added."""
+        """Return an object's classification metadata, or None if it was not classified.
+
+        The metadata is stored in the cross-references that the classification added.
+        """
         found = {
             name: reference["classification"]
             for name in self.references
@@ -130,22 +145,25 @@ class Collection:
 
     @property
     def searched_vectors(self) -> list[str]:
-        """The names of the vectors that a search compares if it names none."""
+        """The vector names to search if a query has no target: the default vector, or else all named vectors."""
         return [""] if "" in self.vector_indexes else list(self.vector_indexes)
 
     @property
     def vectorized(self) -> dict[str, str]:
-        """The vectors that are made from texts: their vectorizers by name."""
+        """Maps the name of each vector that is computed from text to its vectorizer module."""
         modules = {"": self.document.get("vectorizer") or "none"}
         modules |= {name: next(iter(index["vectorizer"])) for name, index in self.vector_indexes.items() if name}
         return {name: module for name, module in modules.items() if module.startswith(TEXT_VECTORIZERS)}
 
     def is_multi_vector(self, name: str) -> bool:
-        """Return True if objects have several vectors under a name."""
+        """Return True if the vector `name` is configured as a multi-vector."""
         return is_multi_vector(self.vector_indexes.get(name, {}))
 
     def checked_vector(self, name: str, given: Sequence[Any]) -> array[float]:
-        """Convert a vector or a multi-vector that is not empty. It must be of the kind that its index takes."""
+        """Convert a non-empty vector to float32.
+
+        Raises `Refusal` if it is a multi-vector and its index is not, or vice versa.
+        """
         if is_list(given[0]) == self.is_multi_vector(name):
             return MultiVector.of(given) if is_list(given[0]) else float32s(given)
         if is_list(given[0]):
@@ -156,7 +174,7 @@ class Collection:
 
     @property
     def time_to_live(self) -> Mapping[str, Any]:
-        """The settings of expiry, empty for a class whose objects don't expire."""
+        """The class's `objectTtlConfig`, or an empty mapping if its objects don't expire."""
         settings = mapping(self.document.get("objectTtlConfig"))
         return settings if settings.get("enabled") else {}
 
@@ -178,26 +196,30 @@ class Collection:
         return has_tenants(self.document)
 
     def check_multi_tenant(self) -> None:
-        """Refuse a request about the tenants of a class that can't have any."""
+        """Raise `Refusal` if the class does not have multi-tenancy."""
         if not self.multi_tenant:
             raise Refusal(f"class {self.name} has no multi-tenancy: create it with multiTenancyConfig.enabled")
 
     @property
     def makes_tenants(self) -> bool:
-        """True if tenants are created with their first object."""
+        """True if the class has `autoTenantCreation`, so a tenant is created with its first object."""
         return bool(self.multi_tenancy.get("autoTenantCreation"))
 
     def new_shard_names(self) -> str:
-        """Return random names for the shards of a class without multi-tenancy."""
+        """Return random shard names for a class without multi-tenancy, joined by commas."""
         count = int(self.document["shardingConfig"]["actualCount"])
         return ",".join("".join(random.choices(SHARD_LETTERS, k=12)) for _ in range(count))  # noqa: S311
 
     def active_partitions(self) -> list[Partition]:
-        """Return all partitions but those of inactive tenants."""
+        """Return all partitions, except the partitions of inactive tenants."""
         return [each for tenant, each in self.partitions.items() if self.tenants.get(tenant, "HOT") == "HOT"]
 
     def partition(self, tenant: str) -> Partition:
-        """Return the partition of a tenant, or the only one. Raises `NoPartition`."""
+        """Return the partition with a tenant's objects. `tenant` must be "" for a class without multi-tenancy.
+
+        Activates an inactive tenant if the class has `autoTenantActivation`. Raises `NoPartition` if the tenant is not
+        usable.
+        """
         if not self.multi_tenant:
             if tenant:
                 raise NoPartition(f"class {self.name} has no multi-tenancy, but the request has the tenant '{tenant}'")
@@ -214,11 +236,11 @@ class Collection:
         return self.partitions[tenant]
 
     def count_lost_texts(self, partition: Partition, old: StoredObject, new: StoredObject | None) -> bool:
-        """Count the texts that are lost when an object is replaced or deleted. Returns False if there are none.
+        """Add the texts that an update or delete removes to `partition.left`. Return True if there were any.
 
-        On the server, lost texts still count in the average lengths that BM25 uses, until it compacts its files. A text
-        that takes the place of another counts with the length of that one. Only in the first document both count, also
-        if the text is unchanged:
+        `new` is None for a delete. On the server, removed texts still count in the average lengths that BM25 uses,
+        until it compacts its files. A text that replaces another text counts with the old text's length. Only for
+        document number 0 do both texts count, even if the text is unchanged:
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/memtable.go#L599-L608
         """
         successor = new.properties if new is not None and new.document == old.document else dict[str, Any]()

@@ -19,7 +19,7 @@ else:
     FloatArray = array  # it takes no type argument before Python 3.12
 
 FEW = 32
-"""Up to this size, numpy is not worth its import."""
+"""Vectors with up to this many numbers are formatted without numpy, which is slow to import."""
 
 
 def float32s(vector: Sequence[float]) -> array[float]:
@@ -34,13 +34,13 @@ def unit(vector: array[float]) -> array[float]:
 
 
 class MultiVector(FloatArray):
-    """Several vectors of one length, one after the other."""
+    """A multi-vector: several vectors of `dimensions` numbers each, concatenated in one float32 array."""
 
     dimensions: int
 
     @classmethod
     def of(cls, parts: Sequence[Sequence[float]]) -> Self:
-        """Join vectors."""
+        """Build a multi-vector from its vectors. Raises status 500 unless they all have the same length above 0."""
         lengths = set(map(len, parts))
         if len(lengths) != 1 or 0 in lengths:
             raise Refusal(f"the vectors of a multi-vector need one length above 0, {sorted(lengths)} was given", 500)
@@ -50,7 +50,7 @@ class MultiVector(FloatArray):
 
 
 def dimensions_of(vector: array[float]) -> int:
-    """Return the length of a vector, or of each part of a multi-vector."""
+    """Return the number of dimensions of a vector, or of each vector in a multi-vector."""
     return vector.dimensions if isinstance(vector, MultiVector) else len(vector)
 
 
@@ -61,7 +61,7 @@ def parts_of(vector: array[float]) -> list[array[float]]:
 
 
 def shortest(vector: array[float]) -> list[Any]:
-    """Return the numbers of a vector as the server writes them, see `shortest_float`."""
+    """Convert a float32 vector to a list, with each number in its shortest decimal form, as the server writes it."""
     if isinstance(vector, MultiVector):
         return list(map(shortest, parts_of(vector)))
     if len(vector) > FEW:
@@ -77,10 +77,11 @@ def shortest(vector: array[float]) -> list[Any]:
 
 
 class VectorColumn:
-    """The vectors of all documents in one block of memory, for searches.
+    """The vectors of one name for all documents, in one contiguous block of memory for fast searches.
 
-    The first vector sets the number of dimensions, which stays even if all vectors are removed, as on the server. The
-    last vector takes the place of a removed one. `norms` has the length of each vector, NaN until a search needs it.
+    The first vector sets the number of dimensions, which stays even if all vectors are removed, as on the server. When
+    a vector is removed, the last vector moves into its place. `norms` has the Euclidean length of each vector, or NaN
+    until a search needs it.
     """
 
     def __init__(self) -> None:
@@ -128,7 +129,7 @@ class VectorColumn:
 
 
 class LooseColumn:
-    """Multi-vectors, or vectors of any length that are stored without an index (`skip` in `vectorIndexConfig`)."""
+    """Vector storage in a dict, for multi-vectors and for vectors of any length without an index (`skip`)."""
 
     def __init__(self) -> None:
         self.dimensions = 0

@@ -19,16 +19,16 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 BLOCK = 2**18
-"""So many bytes are read at once. Their arrays fit the cache of the processor."""
+"""The number of bytes that are processed at once, chosen so that the arrays fit the CPU cache."""
 POSITION_BITS = 36
 POSITION_MASK = 2**POSITION_BITS - 1
 PADDING = SEPARATOR * 8
 MULTIPLIER = 0x1E3779B97F4A7C15
-"""An odd number with mixed bits, which spreads all bytes over the upper bits of a product."""
+"""The hash multiplier: an odd number with mixed bits, so that all input bytes affect the product's upper bits."""
 
 
 class PackedPostings:
-    """Texts in the form of `Analyzer.encoded`, one for each document number from 0 on."""
+    """A compact inverted index of many texts. `texts` has one result of `Analyzer.encoded` for each document number."""
 
     def __init__(self, texts: Iterable[bytes]) -> None:
         self._taken: set[str] = set()
@@ -44,7 +44,10 @@ class PackedPostings:
         self._tokens.sort()
 
     def take(self, word: str) -> tuple[bytes, bytes]:
-        """Remove a word, and return its documents and its frequencies as 32-bit integers."""
+        """Return the documents that contain `word`, and its frequency in each, as bytes of 32-bit integers.
+
+        Each word can be taken only once. Later calls return empty bytes, because the caller now maintains its postings.
+        """
         if word in self._taken:
             return b"", b""
         wanted = encoded_token(word) + SEPARATOR
@@ -76,7 +79,7 @@ def _hashed_positions(data: bytearray) -> NDArray[np.int64]:
         eights: NDArray[np.int64] = np.ndarray(len(block) - 7, "<i8", block, strides=(1,))
         beyond = 8 * np.maximum(8 - sizes, 0)  # the bits that follow a short token
         head, tail = (eights[at] << beyond >> beyond for at in (starts, starts + np.maximum(sizes - 8, 0)))
-        is_long = sizes > 16  # head and tail leave out their middle
+        is_long = sizes > 16  # `head` and `tail` would miss the middle of these tokens
         spans = zip(starts[is_long].tolist(), edges[1::2][is_long].tolist(), strict=True)
         tail[is_long] = [crc32(block[start:stop]) for start, stop in spans]
         mixed = (head + sizes) * MULTIPLIER

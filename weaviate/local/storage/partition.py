@@ -31,16 +31,17 @@ _WRITTEN_IDS = "written _id"
 
 MAX_ORDERS = 16
 MAX_UNREAD_WRITES = 1000
-"""After so many writes without a query, a sorted order is dropped: it would slow down an import."""
+"""A cached sort order is dropped after this many writes without a query, because it would slow down an import."""
 Term = Any
 """A string, a number or a tuple. All terms of an index can be compared with each other."""
 
 
 @dataclass(slots=True)
 class StoredObject:
-    """An object without its vectors. `document` numbers objects in the order of their insertion, times are in ms.
+    """A stored object without its vectors.
 
-    `properties` is replaced, never changed.
+    `document` is its document number, which follows the order of insertion. Times are in milliseconds. `properties` is
+    replaced as a whole, and never changed in place.
     """
 
     id: str
@@ -51,7 +52,7 @@ class StoredObject:
 
 
 class Partition:
-    """The objects of a tenant, or of a class without multi-tenancy, and the indexes that were needed so far.
+    """The objects of a tenant, or of a class without multi-tenancy, with indexes that are built on first use.
 
     A class can have several shards. All objects are stored together; a shard is only a name and a status.
     """
@@ -66,17 +67,17 @@ class Partition:
         self.texts: dict[str, TextIndex] = {}
         self._orders: dict[tuple[SortKey, ...], SortOrder] = {}
         self.left: dict[str, tuple[int, int]] = {}
-        """By property: how many texts were replaced or removed, and how many tokens they had."""
+        """For each property: the number of replaced or removed texts, and their total number of tokens."""
         self.stale_states: dict[tuple[str, str], dict[int, set[int]]] = {}
-        """By index, property and document: the wrong entries that a server has for null or length."""
+        """The wrong entries in a real server's null and length indexes, by (index, property) and document."""
         self.spellings: dict[int, str] = {}
-        """By document: the uuid as a REST batch wrote it, if that is not the usual way. A server indexes it so."""
+        """For each document: its uuid as a REST batch spelled it, if not canonical. A server indexes that spelling."""
         self.next_document = 0
         self._ids = SortedValues()
 
     @property
     def shard_names(self) -> str:
-        """The names of all shards, as the constructor takes them."""
+        """The names of all shards, joined by commas."""
         return ",".join(self.shards)
 
     def shard_of(self, id: str) -> str:
@@ -104,7 +105,7 @@ class Partition:
             raise Refusal(READ_ONLY, 500)
 
     def check_dimensions(self, vectors: Mapping[str, array[float]]) -> None:
-        """Raise status 500 if a vector has another length than those before it."""
+        """Raise status 500 if a vector's number of dimensions differs from the stored vectors with the same name."""
         for name, vector in vectors.items():
             column = self.columns.get(name)
             if column is not None and column.dimensions not in (0, dimensions_of(vector)):
@@ -139,7 +140,7 @@ class Partition:
         self._remove_from_indexes(self.objects.pop(id))
 
     def note_spelling(self, stored: StoredObject, id: str) -> None:
-        """Note that the uuid of an object was written in an unusual way."""
+        """Record that a batch spelled an object's uuid as `id`, such as in uppercase, because a server indexes that."""
         self.spellings[stored.document] = id
         self.indexes.pop(_WRITTEN_IDS, None)
 
@@ -171,7 +172,7 @@ class Partition:
         return self._ids.values
 
     def ordered(self, keys: tuple[SortKey, ...]) -> Iterable[StoredObject]:
-        """Return all objects sorted by keys, of which the last is unique."""
+        """Return all objects sorted by `keys`, and cache the order. The last key must be unique for each object."""
         order = self._orders.pop(keys) if keys in self._orders else SortOrder(self, keys)
         self._orders[keys] = order
         if len(self._orders) > MAX_ORDERS:
@@ -185,16 +186,16 @@ class Partition:
         return (self.objects[id] for id in islice(self.ids, offset, end))
 
     def after(self, id: str, limit: int) -> Iterator[StoredObject]:
-        """Iterate over the objects with higher ids than `id`, which need not exist."""
+        """Iterate over up to `limit` objects whose ids are greater than `id`, in id order. `id` need not exist."""
         first = bisect_right(self.ids, id) if id else 0
         return (self.objects[each] for each in self.ids[first : first + limit])
 
     def inserted(self, documents: Iterable[int]) -> Iterator[StoredObject]:
-        """Iterate over some objects in the order of their insertion."""
+        """Iterate over the objects with these document numbers, in the order of their insertion."""
         return (self.documents[document] for document in sorted(documents))
 
     def written_ids(self) -> TermIndex:
-        """Return the index of the uuids as they were written."""
+        """Return the inverted index of the uuids as they were spelled when written, such as in uppercase."""
         return self.index(_WRITTEN_IDS, lambda stored: (self.spellings.get(stored.document, stored.id),))
 
     def index(self, name: str, terms_of: Callable[[StoredObject], Iterable[Term]]) -> TermIndex:
@@ -213,18 +214,21 @@ class Partition:
 
 
 class SortedValues:
-    """Different values that are sorted when they are read: a few new ones by bisection, many with one sort."""
+    """A set of values that is sorted lazily when it is read.
+
+    A few new values are inserted, and many cause a full sort.
+    """
 
     def __init__(self) -> None:
         self._sorted: list[Term] = []
         self._new: set[Term] = set()
 
     def add(self, value: Term) -> None:
-        """Add a value that is not there."""
+        """Add a value, which must not be in the set yet."""
         self._new.add(value)
 
     def remove(self, value: Term) -> None:
-        """Remove a value that is there."""
+        """Remove a value, which must be in the set."""
         if value in self._new:
             self._new.remove(value)
         else:
@@ -243,7 +247,7 @@ class SortedValues:
 
 
 class TermIndex:
-    """The documents that have a term. `terms_of` returns the terms of an object."""
+    """An inverted index for filters, from each term to its document numbers. `terms_of` returns an object's terms."""
 
     def __init__(self, terms_of: Callable[[StoredObject], Iterable[Term]]) -> None:
         self.terms_of = terms_of
@@ -276,7 +280,10 @@ class TermIndex:
         return self.postings.get(term, set())
 
     def having_any(self, terms: Iterable[Term], enough: int | None = None) -> set[int]:
-        """Return the documents with one of some terms of the index. Terms are read until there are `enough`."""
+        """Return the documents that have any of `terms`, which must be in the index.
+
+        Stops early at `enough` documents.
+        """
         found: set[int] = set()
         for term in terms:
             found |= self.postings[term]
@@ -287,7 +294,10 @@ class TermIndex:
     def between(
         self, low: Term | None, high: Term | None, *, with_low: bool, with_high: bool, enough: int | None = None
     ) -> set[int]:
-        """Return the documents with a term in a range. None means no limit."""
+        """Return the documents with a term between `low` and `high`. A bound of None is open.
+
+        `with_low` and `with_high` include the bounds. The scan stops early when it has found `enough` documents.
+        """
         ordered = self.terms.values
         cut = bisect_left if with_low else bisect_right
         first = 0 if low is None else cut(ordered, low)
@@ -296,11 +306,11 @@ class TermIndex:
         return self.having_any(ordered[first:last], enough)
 
 
-# The inverted index for keyword searches. It is built by the first search, and then follows every write.
+# The inverted index for keyword searches. The first search builds it, and every write then updates it.
 
 
 FEW = 500
-"""Up to this number of objects, numpy is not worth its import."""
+"""Up to this number of objects, the index is built without numpy, which is slow to import."""
 
 
 class Postings(NamedTuple):
@@ -316,7 +326,7 @@ class Postings(NamedTuple):
 
 
 class TextIndex:
-    """The words of one text property. `objects` are by document number."""
+    """The inverted index of one text property for BM25 searches. `objects` are keyed by document number."""
 
     def __init__(self, name: str, analyzer: Analyzer, objects: Mapping[int, StoredObject]) -> None:
         self.name = name
@@ -324,7 +334,7 @@ class TextIndex:
         self.lengths = array("i")
         """The number of tokens by document number."""
         self.texts = self.total = 0
-        """The number of documents with tokens, and of all their tokens."""
+        """`texts` is the number of documents with tokens, and `total` is the number of all their tokens."""
         self._postings: dict[str, Postings] = {}
         self._packed: PackedPostings | None = None
         if len(objects) > FEW:
@@ -339,7 +349,7 @@ class TextIndex:
                 self.add(objects[document])
 
     def postings(self, word: str) -> Postings:
-        """Return the postings of a word, which are empty for an unknown one."""
+        """Return the documents that contain a word, with its frequencies. The result is empty for an unknown word."""
         found = self._postings.get(word)
         if found is None:
             documents, frequencies = (b"", b"") if self._packed is None else self._packed.take(word)
@@ -381,7 +391,7 @@ class TextIndex:
         )
 
     def _count_tokens(self, stored: StoredObject) -> list[str]:
-        """Return the tokens of a new object, and note their number."""
+        """Return the tokens of a new object's text, and add their number to the index's length statistics."""
         tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
         self.lengths.extend([0] * (stored.document + 1 - len(self.lengths)))
         self.lengths[stored.document] = len(tokens)
@@ -397,15 +407,18 @@ def tokens_of(value: Any, analyzer: Analyzer) -> list[str]:
     return [token for each in value or () for token in analyzer.tokens(each)]
 
 
-# Objects in a sorted order that follows every write, so that the first page costs no sort.
+# Sort orders that every write updates, so that a query for the first page does not need to sort.
 
 
 SAMPLE_STEP, SAMPLE_RANK = 251, 2
-"""An order begins with about 500 objects: those up to the second in a sample of every 251st."""
+"""At first only about 500 objects are sorted: the objects up to the second smallest in a sample of every 251st."""
 
 
 class Split:
-    """The objects that a key puts before `pivot`, and those that are equal to it. `typical` is in the middle."""
+    """A partition step of sorting: collects the objects that `key` sorts before `pivot`, and those equal to `pivot`.
+
+    `typical` is an object from about the middle of the order, which a faster scan can use as a hint.
+    """
 
     def __init__(self, key: SortKey, pivot: StoredObject, typical: StoredObject) -> None:
         self.key, self.pivot, self.typical = key, pivot, typical
@@ -413,7 +426,10 @@ class Split:
         self.equal: list[StoredObject] = []
 
     def scan(self, objects: Iterable[StoredObject]) -> None:
-        """Compare objects with the pivot."""
+        """Add each object to `before` or `equal` by comparing it with the pivot.
+
+        Objects after the pivot are skipped.
+        """
         value_of, descending, bound = self.key.value, self.key.descending, self.key.value(self.pivot)
         for each in objects:
             value = value_of(each)
@@ -425,7 +441,10 @@ class Split:
 
 @dataclass(frozen=True, slots=True)
 class SortKey:
-    """A property or metadata to sort by. `value` returns what is compared. `scan` can be a faster `Split.scan`."""
+    """A property or metadata field to sort by.
+
+    `value` returns an object's value to compare. `scan` is `Split.scan`, or a faster function with the same effect.
+    """
 
     name: str
     value: Callable[[StoredObject], Any] = field(compare=False)
@@ -434,7 +453,7 @@ class SortKey:
 
 
 def sort(objects: Iterable[StoredObject], keys: Sequence[SortKey]) -> list[StoredObject]:
-    """Sort objects. Equal ones stay in their order, also in descending order."""
+    """Return the objects sorted by `keys`. The sort is stable, also for descending keys."""
     result = list(objects)
     for key in reversed(keys):
         result.sort(key=key.value, reverse=key.descending)
@@ -442,7 +461,7 @@ def sort(objects: Iterable[StoredObject], keys: Sequence[SortKey]) -> list[Store
 
 
 def _beginning(partition: Partition, keys: Sequence[SortKey]) -> Iterable[StoredObject]:
-    """Return some objects that come before all others, unsorted."""
+    """Return the objects that come first in the order of `keys`, unsorted: about 500, or all of a small partition."""
     undecided: Iterable[StoredObject] = partition.documents.values()
     sample = sort(filter(None, map(partition.documents.get, range(0, partition.next_document, SAMPLE_STEP))), keys)
     if len(sample) <= SAMPLE_RANK:
@@ -457,9 +476,9 @@ def _beginning(partition: Partition, keys: Sequence[SortKey]) -> Iterable[Stored
 
 
 class SortOrder:
-    """The order of the objects of a partition. No two of them are equal in the last key.
+    """The objects of a partition in sorted order, kept up to date on writes. The last key must be unique.
 
-    Only its beginning is sorted, until a query reads beyond that.
+    Only the first objects are sorted, until a query reads beyond them.
     """
 
     def __init__(self, partition: Partition, keys: Sequence[SortKey]) -> None:

@@ -59,7 +59,10 @@ HISTORIES = (
         " BEGIN DELETE FROM histories WHERE class = old.name; END"
     ),
 )
-"""An optional part of the format. Versions up to 0.3 ignore it, and the trigger keeps it right when they delete."""
+"""The optional table for `History`.
+
+Releases up to 0.3 ignore it, and the trigger cleans it when they delete a class.
+"""
 
 
 class SqliteJournal(Journal):
@@ -94,7 +97,7 @@ class SqliteJournal(Journal):
         self._write("DELETE FROM objects WHERE class = ?", (name,))
 
     def save_partition(self, class_name: str, tenant: str, status: str, partition: Partition) -> None:
-        """Write a new partition, a changed status or changed counts of lost texts."""
+        """Write a partition's row: when it is new, or its status or its counts of removed texts have changed."""
         self._write(
             "INSERT INTO partitions VALUES (?, ?, ?, ?, ?) ON CONFLICT (class, tenant)"
             " DO UPDATE SET status = excluded.status, texts_left = excluded.texts_left",
@@ -137,7 +140,7 @@ class SqliteJournal(Journal):
         self._write("INSERT INTO classifications VALUES (?, ?)", (id, orjson.dumps(document)))
 
     def commit(self) -> None:
-        """Commit the transaction. Raises status 500 if that, or a write before it, fails, and rolls it back."""
+        """Commit the transaction. If the commit or an earlier write failed, roll back and raise status 500."""
         try:
             if self._error is None and self.connection.in_transaction:
                 self.connection.execute("COMMIT")
@@ -158,7 +161,7 @@ class SqliteJournal(Journal):
             self._shrink()
 
     def _shrink(self) -> None:
-        """Give free space back if it is most of the file. If that fails, the file stays as it is."""
+        """Compact the file with VACUUM if more than half of it is free space. Errors are ignored."""
         with suppress(sqlite3.Error):
             (free,) = self.connection.execute("PRAGMA freelist_count").fetchone()
             (pages,) = self.connection.execute("PRAGMA page_count").fetchone()
@@ -190,14 +193,17 @@ class SqliteJournal(Journal):
 
 
 class OpenFiles:
-    """The files that clients of this process have open, by device and inode."""
+    """A registry of the database files that this process has open, so that clients of one file share one store."""
 
     def __init__(self) -> None:
         self._opening = threading.Lock()
         self._stores: dict[tuple[int, int] | None, Store] = {}
 
     def open(self, path: str, now: Callable[[], int]) -> Store:
-        """Return the store of a file, the same one for each client. Every call needs one call of `close`."""
+        """Return the shared store of a file, and open the file if needed.
+
+        Each call needs a matching call of `close`.
+        """
         while True:
             with self._opening:
                 store = self._stores.get(_identity(path))
@@ -210,7 +216,7 @@ class OpenFiles:
                     return store
 
     def close(self, store: Store) -> None:
-        """Close the file after its last client."""
+        """Release one client's use of a store, and close its file if that was the last client."""
         with store.lock:
             store.users -= 1
             if store.users == 0 and not store.refusal:
@@ -220,10 +226,10 @@ class OpenFiles:
                     del self._stores[key]
 
     def abandon(self) -> None:
-        """Give up all files in a forked child, without a call of SQLite."""
+        """Mark all open stores as unusable in a forked child process, without calling SQLite."""
         for store in self._stores.values():
             assert isinstance(store.journal, SqliteJournal)
-            # The reference that is added here is never given back, so Python does not close the connection either.
+            # Leak a reference on purpose, so that Python's garbage collection does not close the connection either.
             ctypes.pythonapi.Py_IncRef(ctypes.py_object(store.journal.connection))
             store.journal.lock.abandon()
             path = store.journal.path
@@ -243,7 +249,7 @@ if sys.platform != "win32" and hasattr(os, "register_at_fork"):
 
 
 def _identity(path: str) -> tuple[int, int] | None:
-    """Device and inode of a file, None if it does not exist."""
+    """Return the device and inode of a file, or None if it does not exist."""
     try:
         status = Path(path).stat()
     except OSError:
@@ -252,7 +258,7 @@ def _identity(path: str) -> tuple[int, int] | None:
 
 
 def open_store(path: str, now: Callable[[], int]) -> Store:
-    """Open a file, or create it. One that can't be written opens for reading."""
+    """Open or create a database file, and load it into a store. A file that is not writable is opened read-only."""
     file = Path(path).resolve()
     is_read_only = file.is_file() and not (os.access(file, os.W_OK) and os.access(file.parent, os.W_OK))
     try:
@@ -284,7 +290,7 @@ def _connect_for_reading(file: Path) -> sqlite3.Connection:
     log = Path(f"{file}-wal")
     if not log.exists():
         return _connect(f"{file.as_uri()}?immutable=1", uri=True)
-    # A killed process has left writes in the log, which SQLite reads only where it can write.
+    # A killed process has left writes in the log. SQLite needs write access to read the log, so use a copy.
     with tempfile.TemporaryDirectory() as folder:
         for each in (file, log):
             shutil.copyfile(each, Path(folder, each.name))
@@ -308,7 +314,7 @@ def _explained(path: str, error: sqlite3.Error | OSError) -> str:
 
 
 def _prepare(connection: sqlite3.Connection, path: str) -> None:
-    """Lock the file, check that it is one of local mode, and create its tables if it is new."""
+    """Lock the file, check that it is a local-mode database, and create its tables if it is new."""
     connection.execute("PRAGMA locking_mode = EXCLUSIVE")
     connection.execute("BEGIN EXCLUSIVE")
     is_new = _check_format(connection, path)
@@ -325,7 +331,10 @@ def _prepare(connection: sqlite3.Connection, path: str) -> None:
 
 
 def _check_format(connection: sqlite3.Connection, path: str) -> bool:
-    """Return True if the file is empty. Refuse files of other programs, and of other formats."""
+    """Return True if the file is empty.
+
+    Raises `WeaviateConnectionError` for another program's file or format version.
+    """
     (tables,) = connection.execute("SELECT count(*) FROM sqlite_master").fetchone()
     (application,) = connection.execute("PRAGMA application_id").fetchone()
     (version,) = connection.execute("PRAGMA user_version").fetchone()
@@ -379,7 +388,7 @@ def _lengths(vectors: Mapping[str, array[float]]) -> dict[str, int]:
 
 
 def _split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]:
-    """Split the values of several vectors by their lengths."""
+    """Decode an object's concatenated float32 vectors, and return them by name. `lengths` comes from `_lengths`."""
     every = array("f")
     every.frombytes(values)
     vectors: dict[str, array[float]] = {}
@@ -403,7 +412,7 @@ def _split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]
 
 
 class FileLock:
-    """The lock of a file that exists. Methods raise `BlockingIOError` if another process has it."""
+    """An inter-process lock for an existing database file. Raises `BlockingIOError` if another process holds it."""
 
     def __init__(self, path: str) -> None:
         real = Path(path).resolve()
@@ -419,19 +428,22 @@ class FileLock:
                 self.abandon()
 
     def check_free(self) -> None:
-        """Check that nobody has the lock, without writing anything."""
+        """Raise `BlockingIOError` if another process holds the lock. Writes nothing."""
         with suppress(FileNotFoundError):
             os.close(_open_locked(self._path, os.O_RDONLY))
 
     def release(self) -> None:
-        """Give the lock back, and delete its file."""
+        """Release the lock, and delete the lock file."""
         if self._descriptor is not None:
             with suppress(OSError):
                 self._path.unlink()
             self.abandon()
 
     def abandon(self) -> None:
-        """Close the handle. After a fork, the other process keeps the lock."""
+        """Close the lock file's descriptor without deleting the file.
+
+        After a fork, the other process keeps the lock.
+        """
         if self._descriptor is not None:
             os.close(self._descriptor)
             self._descriptor = None

@@ -1,6 +1,6 @@
-"""Follow the writes after which a real server's indexes for null and length are wrong, so that filters can warn.
+"""Track the writes that leave stale entries in a real server's null and length indexes, so that filters can warn.
 
-This is kept in memory only. A file that is opened again does not know the earlier writes.
+This is kept in memory only, so it is lost when a file is closed.
 """
 
 from __future__ import annotations
@@ -23,10 +23,10 @@ _STATE_INDEXES: tuple[StateIndex, ...] = ("indexNullState", "indexPropertyLength
 
 
 def follow_write(collection: Collection, partition: Partition, old: StoredObject, new: StoredObject | None) -> None:
-    """Update `partition.stale_states` for an object that is replaced, or deleted.
+    """Update `partition.stale_states` for an object that is replaced by `new`, or deleted if `new` is None.
 
-    A server leaves its indexes for null and length as they are if an update keeps the tokens of a property. Later
-    writes remove the entries of the stored value, so the old ones stay, also after a delete:
+    A server does not update its null and length indexes if an update keeps the tokens of a property. Later writes
+    remove only the entries of the stored value, so the stale entries stay, even after a delete:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/delta_analyzer.go#L78
     """
     settings = collection.document["invertedIndexConfig"]
@@ -65,7 +65,10 @@ def _follow_property(
 
 
 def _entries_of(index: StateIndex, value: Any, *, has_null_index: bool) -> set[int]:
-    """Return what an index should have for a value: whether it is null, or its length."""
+    """Return the correct index entries for a value: its null state (True if null or empty), or its length.
+
+    The set is empty for None if the class has no null index.
+    """
     if value is None and not has_null_index:
         return set()
     return {not value} if index == "indexNullState" else {len(value or "")}

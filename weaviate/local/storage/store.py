@@ -1,4 +1,4 @@
-"""All classes of a server. Every change of them is made here, in memory and in the journal."""
+"""The data of a local server. The store applies every change in memory, and records it in the journal."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class Journal:
-    """Records changes, so that they last. This one is for data in memory, and records nothing."""
+    """The interface for persisting changes. This base class is for in-memory data, and records nothing."""
 
     is_read_only = False
 
@@ -28,7 +28,7 @@ class Journal:
         """Record that a class was deleted with all its objects."""
 
     def save_partition(self, class_name: str, tenant: str, status: str, partition: Partition) -> None:
-        """Record a new partition, a changed status or changed counts of lost texts."""
+        """Record a new partition, or a change of its status or of its counts of removed texts."""
 
     def drop_partition(self, class_name: str, tenant: str) -> None:
         """Record that a tenant was deleted with all its objects."""
@@ -48,7 +48,7 @@ class Journal:
         """Record a finished classification."""
 
     def commit(self) -> None:
-        """Make all changes since the last commit last. Raises status 500 if that fails, and undoes them."""
+        """Persist all changes since the last commit. If that fails, roll them back and raise status 500."""
 
     def load(self, store: Store) -> None:
         """Read everything into an empty store."""
@@ -58,7 +58,10 @@ class Journal:
 
 
 class Store:
-    """Classes by name. `now` returns the time in milliseconds."""
+    """All data of a local server: classes with their objects, aliases and classifications.
+
+    `now` returns the time in milliseconds. `journal` persists the changes.
+    """
 
     def __init__(self, now: Callable[[], int], journal: Journal | None = None) -> None:
         self.now = now
@@ -75,15 +78,15 @@ class Store:
         self.users = 0
         """The number of clients that have the file of this store open."""
         self.refusal = ""
-        """Why this store can't be used any more."""
+        """The reason why this store can't be used anymore, or "" while it is usable."""
         self.faults: list[str] = []
-        """What a real server would get wrong in the running request."""
+        """Descriptions of the bugs that a real server would hit in the current request."""
         self.next_expiry = 0
-        """The time from which a request deletes the objects whose time to live is over."""
+        """The earliest time at which a request deletes expired objects again, in milliseconds."""
 
     @contextmanager
     def transaction(self) -> Generator[None]:
-        """Hold the lock for one request. Its changes last also if it fails halfway, as on the server."""
+        """Hold the lock for one request, then commit. As on the server, changes persist even if the request fails."""
         with self.lock:
             self.recover()
             try:
@@ -92,7 +95,7 @@ class Store:
                 self.commit()
 
     def recover(self) -> None:
-        """Undo the changes of a failed commit in memory. Raises status 500 if the file can't be read."""
+        """After a failed commit, reload the data from the journal. Raises status 500 if the file can't be read."""
         if self.ahead:
             self.collections.clear()
             self.aliases.clear()
@@ -101,7 +104,7 @@ class Store:
             self.ahead = False
 
     def commit(self) -> None:
-        """Make all changes last. Raises status 500 if that fails, and undoes them."""
+        """Persist all changes. If that fails, raise status 500; the next transaction then undoes them in memory."""
         for collection in self.collections.values():
             while collection.activated and not self.journal.is_read_only:
                 self.save_tenant(collection, collection.activated.pop(), "HOT")
@@ -120,7 +123,7 @@ class Store:
         return self.collections.get(self.aliases.get(name, name) if by_alias else name)
 
     def require(self, name: str, status: int = 422, *, by_alias: bool = True) -> Collection:
-        """Return a class as `find` does, or refuse the request."""
+        """Return a class by its name or alias, as `find` does. Raises `Refusal` with `status` if it does not exist."""
         collection = self.find(name, by_alias=by_alias)
         if collection is None:
             target = self.find(name)
@@ -129,7 +132,7 @@ class Store:
         return collection
 
     def name_conflict(self, name: str) -> str:
-        """Return why a new class can't have a name, "" if it can. Names must differ in more than case."""
+        """Return an error message if a class or alias already has this name, ignoring case. Otherwise return ""."""
         for kind, names in (("alias", self.aliases), ("class", self.collections)):
             if existing := next((other for other in names if other.lower() == name.lower()), None):
                 return f"{kind} '{existing}' already exists"
@@ -147,7 +150,10 @@ class Store:
         return collection
 
     def adopt(self, collection: Collection) -> None:
-        """Add a class of another store with all its objects. The other store must not be used any more."""
+        """Add a class from another store, with all its objects.
+
+        The two stores then share it, so stop using one of them.
+        """
         self.collections[collection.name] = collection
         self.save_class(collection)
         for tenant, partition in collection.partitions.items():
@@ -156,13 +162,13 @@ class Store:
                 self.journal.save_object(collection.name, tenant, stored, partition.vectors(stored.document))
 
     def save_class(self, collection: Collection) -> None:
-        """Apply a changed definition."""
+        """Record a new or changed class definition in the journal, and clear the caches that depend on it."""
         collection.changed()
         self.version += 1
         self.journal.save_class(collection)
 
     def add_properties(self, collection: Collection, definitions: list[dict[str, Any]]) -> None:
-        """Add complete properties to a class."""
+        """Add property definitions to a class. They must already be validated and have their defaults."""
         collection.document["properties"] = [*collection.properties.values(), *definitions]
         if collection.document["invertedIndexConfig"].get("indexNullState"):
             partitions, now = collection.partitions.items(), self.now()
@@ -185,7 +191,7 @@ class Store:
         self.journal.save_partition(collection.name, tenant, status, partition)
 
     def drop_tenants(self, collection: Collection, tenants: Iterable[str]) -> None:
-        """Delete tenants with all their objects. Unknown ones are ignored."""
+        """Delete tenants with all their objects. Unknown tenants are ignored."""
         for tenant in tenants:
             if collection.tenants.pop(tenant, None) is not None:
                 del collection.partitions[tenant]
@@ -202,10 +208,11 @@ class Store:
         new_creation_time: bool = False,
         reindex: bool = True,
     ) -> StoredObject:
-        """Add an object, or replace the one with the same id.
+        """Add an object, or replace the object with the same id. Return the stored object.
 
-        A new object is last in the order of insertion, and so is one whose vectors or coordinates have changed.
-        `reindex` is False for a batch of references, the only write for which a server does not index the texts again.
+        A new object goes to the end of the insertion order, and so does an object whose vectors or geo coordinates have
+        changed. A replaced object keeps its creation time, unless `new_creation_time` is True. `reindex` is False for a
+        batch of references, the only write for which a server does not index the texts again.
         """
         partition = collection.partition(tenant)
         partition.check_writable(id)
@@ -216,7 +223,7 @@ class Store:
         if previous is not None:
             if not new_creation_time:
                 stored.created = previous.created
-            # The server keeps the document id only then, and that id orders equal results:
+            # The server keeps the document id only if vectors and coordinates are unchanged. That id breaks ties:
             # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L649-L677
             if partition.vectors(previous.document) == vectors and all(
                 previous.properties.get(name) == properties.get(name) for name in collection.geo_properties
@@ -231,7 +238,7 @@ class Store:
     def set_properties(
         self, collection: Collection, tenant: str, stored: StoredObject, new: Mapping[str, Any], *, reindex: bool = True
     ) -> None:
-        """Change some properties of an object. Its other ones and its vectors stay."""
+        """Set the properties in `new` on an object. Its other properties and its vectors are kept."""
         vectors = collection.partition(tenant).vectors(stored.document)
         self.put(collection, tenant, stored.id, {**stored.properties, **new}, vectors, reindex=reindex)
 
@@ -247,7 +254,10 @@ class Store:
     def _replace(
         self, collection: Collection, tenant: str, partition: Partition, old: StoredObject, new: StoredObject | None
     ) -> None:
-        """Record that an object is replaced, or deleted."""
+        """Do the bookkeeping for an object that `new` replaces, or that is deleted if `new` is None.
+
+        Updates the stale index entries and BM25 statistics, and removes an outdated row from the journal.
+        """
         follow_write(collection, partition, old, new)
         if new is None or new.document != old.document:
             self.journal.drop_object(collection.name, tenant, old.document)
@@ -255,7 +265,7 @@ class Store:
             self.journal.save_partition(collection.name, tenant, collection.tenants.get(tenant, "HOT"), partition)
 
     def save_classification(self, id: str, document: Mapping[str, Any]) -> None:
-        """Keep a finished classification."""
+        """Store the result of a finished classification."""
         self.classifications[id] = document
         self.journal.save_classification(id, document)
 
