@@ -27,7 +27,6 @@ def test_no_modules_import_each_other_in_a_circle():
 
 def test_annotations_make_no_new_circle():
     known = {
-        "weaviate.exceptions",  # the errors of a batch have its results
         "weaviate.classes.record",  # `Model.additional` gives models
     }
     modules = [

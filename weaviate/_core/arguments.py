@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, overload
 
-from weaviate.types import ConsistencyLevel
+from weaviate.types import ConsistencyLevel, is_list, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -257,6 +257,15 @@ def without_twin(vectors: Mapping[str, T]) -> Mapping[str, T]:
     if unnamed is not None and unnamed is not named and get_vector(unnamed) != get_vector(named):
         Warnings.twin_vectors_differ()
     return {name: vector for name, vector in vectors.items() if name}
+
+
+def with_lists(value: Any) -> Any:
+    """Return a JSON-like value with its numpy arrays replaced by lists, so that it can be compared and serialized."""
+    if is_object(value):
+        return {key: with_lists(item) for key, item in value.items()}
+    if is_list(value):
+        return value if value and isinstance(value[0], float) else [with_lists(item) for item in value]
+    return value.tolist() if hasattr(value, "tolist") else value
 
 
 def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list[Any]] | None]:

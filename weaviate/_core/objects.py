@@ -237,15 +237,6 @@ def with_each_vector(item: JsonObject, convert: Callable[[Any], Any]) -> JsonObj
     return item | changed
 
 
-def with_lists(value: Any) -> Any:
-    """Return a JSON-like value with its numpy arrays replaced by lists, so that it can be compared and serialized."""
-    if is_object(value):
-        return {key: with_lists(item) for key, item in value.items()}
-    if is_list(value):
-        return value if value and isinstance(value[0], float) else [with_lists(item) for item in value]
-    return value.tolist() if hasattr(value, "tolist") else value
-
-
 class ColumnVector:
     """A vector from a column of a table, held as a view of 32-bit floats that are all finite."""
 

@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
-    from weaviate.batch.items import Kind
+    from weaviate.batch.payloads import Kind
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, may_be_stored, seconds_before
-from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, is_message, with_single_rows
+from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, with_single_rows
 from weaviate.batch.outcomes import (
     LOOKUPS_AT_ONCE,
     Rejections,
@@ -29,6 +29,7 @@ from weaviate.batch.outcomes import (
     rejected_items,
     unloaded_classes,
 )
+from weaviate.batch.payloads import is_message
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.silence import SilenceCheck
 from weaviate.connect.fallback import Fallback

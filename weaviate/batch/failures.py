@@ -14,7 +14,7 @@ from weaviate.exceptions import BatchError
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from weaviate.batch.items import Kind
+    from weaviate.batch.payloads import Kind
     from weaviate.batch.results import FailedItem
     from weaviate.batch.settings import BatchSettings
 

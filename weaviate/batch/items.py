@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
@@ -28,10 +28,11 @@ from weaviate._core.arguments import (
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.objects import ColumnVector
 from weaviate._server.catalog import visible_class, with_rows
+from weaviate.batch.payloads import is_message, item_of
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
-from weaviate.connect.floats import is_finite, pack_floats, read_floats
-from weaviate.connect.protobuf import decode, encode, encode_struct, encoded_key, varint
+from weaviate.connect.floats import is_finite, pack_floats
+from weaviate.connect.protobuf import encode, encode_struct, encoded_key, varint
 from weaviate.connect.transport import LARGE_BODY, keep_freed_memory
 
 if TYPE_CHECKING:
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import TypeIs
 
+    from weaviate.batch.payloads import Kind
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.types import JsonObject, Vector, VectorInput
@@ -196,30 +198,6 @@ def _reference_frame(class_name: str, property_name: str, to_class: str | None) 
     return start.encode(), middle.encode()
 
 
-def is_message(payload: bytes) -> bool:
-    """Return True if a payload is an encoded gRPC message, and False if it is JSON for the REST API."""
-    return not payload or payload[0] != _BRACE
-
-
-def item_of(payload: bytes, kind: Kind) -> JsonObject:
-    """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision."""
-    if not is_message(payload):
-        json: JsonObject = orjson.loads(payload)
-        return json
-    item = decode("BatchObject" if kind == "object" else "BatchReference", payload)
-    rest: JsonObject
-    if kind == "reference":
-        source = reference_source(item["fromUuid"], item["fromCollection"], item["name"])
-        rest = {"from": source, "to": beacon_of(item["toUuid"], item["toCollection"])}
-    else:
-        rest = {"class": item["collection"], "properties": item["properties"]["nonRefProperties"], "id": item["uuid"]}
-        if item["vectors"]:
-            rest["vectors"] = {vector["name"]: read_floats(vector["vectorBytes"]) for vector in item["vectors"]}
-        elif item["vectorBytes"]:
-            rest["vector"] = read_floats(item["vectorBytes"])
-    return rest | {"tenant": item["tenant"]} if item["tenant"] else rest
-
-
 def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_message: bool = False) -> Operation[Any]:
     """Build the request that creates these items, which must be either all objects or all references.
 
@@ -319,9 +297,6 @@ def _flat_vector(vector: Any) -> bytes | None:
 def _json_vector(vector: Vector) -> bytes:
     """Serialize a vector or multi-vector to JSON. Raises an error if the value is not a valid vector."""
     return _flat_vector(vector) or encode_json(get_vector(vector), "vector")
-
-
-Kind: TypeAlias = Literal["object", "reference"]
 
 
 # Items in the queue

@@ -17,7 +17,7 @@ from weaviate.batch.results import BatchSnapshot, FailedItem
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from weaviate.batch.items import Kind
+    from weaviate.batch.payloads import Kind
     from weaviate.batch.sizing import Sizer
 
 

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.pickles import upgrade_pickles
-from weaviate.batch.items import item_of
+from weaviate.batch.payloads import item_of
 from weaviate.display.html_tables import MOST_ROWS, rows_html
 
 if TYPE_CHECKING:
-    from weaviate.batch.items import Kind
+    from weaviate.batch.payloads import Kind
     from weaviate.types import JsonObject
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from weaviate._server.catalog import read_nodes
 
 if TYPE_CHECKING:
-    from weaviate.batch.items import Kind
+    from weaviate.batch.payloads import Kind
     from weaviate.batch.settings import BatchSettings
     from weaviate.connect.flow import Flow
 

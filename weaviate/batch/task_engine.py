@@ -13,7 +13,8 @@ from weaviate.batch.engine import Engine, results_of
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from weaviate.batch.items import Item, Kind
+    from weaviate.batch.items import Item
+    from weaviate.batch.payloads import Kind
     from weaviate.connect.connection import AsyncConnection
     from weaviate.types import JsonObject
 

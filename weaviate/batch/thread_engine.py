@@ -15,7 +15,8 @@ from weaviate.connect.transport import WAKE_SECONDS, short_waits
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from weaviate.batch.items import Item, Kind
+    from weaviate.batch.items import Item
+    from weaviate.batch.payloads import Kind
     from weaviate.connect.connection import Connection
     from weaviate.types import JsonObject
 

@@ -21,9 +21,8 @@ from typing import (
     overload,
 )
 
-from weaviate._core.arguments import get_valid_uuid, property_name_of
+from weaviate._core.arguments import get_valid_uuid, property_name_of, with_lists
 from weaviate._core.definitions import omit
-from weaviate._core.objects import with_lists
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.web_json import core_schema, json_schema, to_json
 from weaviate.types import TypedClass, is_list

@@ -12,8 +12,8 @@ from functools import lru_cache
 from types import NoneType, UnionType
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple, TypeVar, Union, cast, get_args, get_origin, get_type_hints
 
+from weaviate._core.arguments import with_lists
 from weaviate._core.definitions import omit, section
-from weaviate._core.objects import with_lists
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.property import PhoneNumber
 from weaviate.classes.property_paths import Selectable, field

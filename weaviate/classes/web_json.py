@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.objects import with_lists
+from weaviate._core.arguments import with_lists
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

@@ -8,8 +8,9 @@ from contextlib import nullcontext
 from functools import partial
 from typing import TYPE_CHECKING
 
+from weaviate._core.arguments import with_lists
 from weaviate._core.definitions import UNNAMED
-from weaviate._core.objects import as_row, vector_fields, with_lists
+from weaviate._core.objects import as_row, vector_fields
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import json_line

@@ -5,8 +5,7 @@ from __future__ import annotations
 from html import escape
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import check_type, count_text
-from weaviate._core.objects import with_lists
+from weaviate._core.arguments import check_type, count_text, with_lists
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import ABOUT, omit
 from weaviate._core.objects import links_of
-from weaviate.batch.items import encode_object, encode_reference, item_of
+from weaviate.batch.items import encode_object, encode_reference
+from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
 from weaviate.data.object_origin import mark_stored, warn_of_copy
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS

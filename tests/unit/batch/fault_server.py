@@ -10,7 +10,7 @@ from urllib.parse import parse_qs, urlsplit
 from tests.unit.search.support import reply_with
 from tests.unit.support import Clock, connection_over
 from weaviate.batch import Batch
-from weaviate.batch.items import item_of
+from weaviate.batch.payloads import item_of
 from weaviate.connect import Response
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import connection_error

@@ -1,0 +1,46 @@
+"""Decode the payload of a batch item, which is JSON for the REST API or protobuf for the message API.
+
+`weaviate.exceptions` names the results of a batch in annotations, and the results decode payloads with this module.
+So this module must not import anything that imports `weaviate.exceptions`, or the imports would form a cycle.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Literal, TypeAlias
+
+import orjson
+
+from weaviate._core.arguments import beacon_of, reference_source
+from weaviate.connect.floats import read_floats
+from weaviate.connect.protobuf import decode
+
+if TYPE_CHECKING:
+    from weaviate.types import JsonObject
+
+Kind: TypeAlias = Literal["object", "reference"]
+
+_BRACE = ord("{")
+
+
+def is_message(payload: bytes) -> bool:
+    """Return True if a payload is an encoded gRPC message, and False if it is JSON for the REST API."""
+    return not payload or payload[0] != _BRACE
+
+
+def item_of(payload: bytes, kind: Kind) -> JsonObject:
+    """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision."""
+    if not is_message(payload):
+        json: JsonObject = orjson.loads(payload)
+        return json
+    item = decode("BatchObject" if kind == "object" else "BatchReference", payload)
+    rest: JsonObject
+    if kind == "reference":
+        source = reference_source(item["fromUuid"], item["fromCollection"], item["name"])
+        rest = {"from": source, "to": beacon_of(item["toUuid"], item["toCollection"])}
+    else:
+        rest = {"class": item["collection"], "properties": item["properties"]["nonRefProperties"], "id": item["uuid"]}
+        if item["vectors"]:
+            rest["vectors"] = {vector["name"]: read_floats(vector["vectorBytes"]) for vector in item["vectors"]}
+        elif item["vectorBytes"]:
+            rest["vector"] = read_floats(item["vectorBytes"])
+    return rest | {"tenant": item["tenant"]} if item["tenant"] else rest
