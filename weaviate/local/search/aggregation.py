@@ -1,4 +1,4 @@
-"""`Aggregate`: counts and statistics of a class, of what a filter or search finds, and of groups."""
+"""`Aggregate`: counts and statistics for a whole class, for the matches of a filter or search, and for groups."""
 
 from __future__ import annotations
 
@@ -31,7 +31,10 @@ DEFAULT_OCCURRENCES = 5
 def aggregate(
     server: ServerState, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
 ) -> list[ObjectMetrics]:
-    """Aggregate all objects as one, or by group. `selected` are the fields that the query asks for."""
+    """Run an `Aggregate` query. Return one result for all matches, or one result for each group with `groupBy`.
+
+    `selected` are the names of the fields that the query asks for.
+    """
     tenant: str = arguments.get("tenant") or ""
     partition = collection.partition(tenant)
     path = None if arguments.get("groupBy") is None else parse_path(arguments["groupBy"])
@@ -57,7 +60,11 @@ def aggregate(
 
 
 def _check_property(collection: Collection, name: str, *, indexed: bool) -> None:
-    """Refuse a property without statistics. If nothing is searched, numbers need an index."""
+    """Raise `Refusal` if the property `name` can't be aggregated.
+
+    A blob never can. If `indexed` is True, as in a query without filter, search or groups, numbers, booleans and dates
+    need a filterable index.
+    """
     definition = collection.properties.get(name)
     if definition is None:
         return
@@ -71,7 +78,7 @@ def _check_property(collection: Collection, name: str, *, indexed: bool) -> None
 def _searched_documents(
     server: ServerState, collection: Collection, tenant: str, arguments: Mapping[str, Any]
 ) -> AbstractSet[int] | None:
-    """Return the documents that filter and search find, None without both."""
+    """Return the document numbers that match an aggregate's filter and search, or None if it has neither."""
     limit: int | None = arguments.get("objectLimit")
     near, hybrid = near_argument(arguments), arguments.get("hybrid")
     if limit is not None and (limit < 1 or (near is None and hybrid is None)):
@@ -98,7 +105,7 @@ def _nearest(
     allowed: AbstractSet[int] | None,
     limit: int | None,
 ) -> list[tuple[int, float]]:
-    """Search by vector. Of several target vectors only the first is searched, as on the server."""
+    """Return (document number, distance) pairs for a vector search. Like the server, search only the first target."""
     check_targets(collection, near.targets)
     search = vector_search(near.with_first_target(), server, collection, tenant)
     return search.run(collection.partition(tenant), allowed, limit)
@@ -112,7 +119,10 @@ def _hybrid_documents(
     allowed: AbstractSet[int] | None,
     limit: int | None,
 ) -> set[int]:
-    """Return the documents of both searches. The filter and `properties` do not limit keywords, as on the server."""
+    """Return the document numbers that the vector part or the keyword part of a hybrid search finds.
+
+    As on the server, the keyword part ignores the filter `allowed` and the argument `properties`.
+    """
     hybrid = hybrid_argument(argument)
     if len(collection.searched_vectors) > 1 and len(Near("hybrid", argument).targets) != 1:
         raise Refusal("aggregates with hybrid search a single vector: name it in targetVectors")
@@ -139,7 +149,7 @@ def _hybrid_documents(
 def _grouped(
     collection: Collection, objects: Iterable[StoredObject], path: Sequence[str], limit: int | None
 ) -> list[tuple[str, list[StoredObject]]]:
-    """Group objects by the values of a property, the largest groups first, equal ones by value."""
+    """Group objects by a property, and return (value, objects) pairs. The largest groups are first, ties by value."""
     if len(path) > 1:
         raise Refusal("can't group by properties of references")
     definition = collection.properties.get(path[0])
@@ -161,7 +171,10 @@ def _grouped(
 
 @dataclass(frozen=True, slots=True)
 class ObjectMetrics:
-    """The aggregate of some objects. `exact` returns dates as they were written, not in UTC."""
+    """One result of `Aggregate`: a set of objects, whose statistics are computed on request.
+
+    If `exact` is True, date statistics keep their stored time zone. Otherwise they are converted to UTC.
+    """
 
     collection: Collection
     objects: Sequence[StoredObject] | ValuesView[StoredObject]
@@ -184,7 +197,7 @@ class Statistics:
     exact: bool
 
     def figure(self, name: str, limit: int | None = None) -> Any:
-        """Return one statistic. `limit` is that of `topOccurrences`."""
+        """Return the statistic `name`, such as "mean" or "count". `limit` applies only to `topOccurrences`."""
         data_type: str = self.definition["dataType"][0]
         if is_reference(self.definition):
             return "cref" if name == "type" else list(self.definition["dataType"])
@@ -215,7 +228,7 @@ class Statistics:
         return counted / len(self.values) if self.values else None
 
     def _date(self, name: str) -> str:
-        """Return a statistic of dates, which are compared as instants."""
+        """Return the minimum, maximum, median or mode of the dates, as `name` says. Dates are compared as instants."""
         ordered = sorted((nanoseconds(value), value) for value in self.values)
         middle = len(ordered) // 2
         if name == "median" and len(ordered) % 2 == 0 and ordered[middle - 1][0] != ordered[middle][0]:
@@ -237,7 +250,7 @@ def _median(values: Sequence[float]) -> float:
 
 
 def _mode(values: Sequence[float]) -> float:
-    """Return the most frequent value, the smallest of several."""
+    """Return the most frequent value. In a tie, return the smallest."""
     counts = Counter(values)
     most = max(counts.values())
     return min(value for value, count in counts.items() if count == most)

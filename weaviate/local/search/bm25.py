@@ -1,4 +1,4 @@
-"""Keyword search (BM25). Every property is scored by itself, as on the server."""
+"""Keyword search (BM25). As on the server, each property is scored separately, and the scores are added."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Keywords:
 
 @dataclass(frozen=True, slots=True)
 class TokenizedQuery:
-    """The properties that share a tokenization, and the words of the query in it with their counts."""
+    """A group of searched properties with the same tokenization and stopwords, and the query's token counts for it."""
 
     indexes: Sequence[TextIndex]
     words: Mapping[str, int]
@@ -47,7 +47,7 @@ class TokenizedQuery:
 def keywords(
     collection: Collection, text: str, properties: Sequence[str], operator: Mapping[str, object] | None
 ) -> Keywords:
-    """Return a checked keyword search. A property may have a weight, as in `title^2`."""
+    """Validate the arguments of a keyword search, and return them. A property may have a weight, as in `title^2`."""
     weights = dict(map(_weighted, properties)) or dict.fromkeys(collection.searchable, 1.0)
     if not weights:
         raise Refusal(f"class '{collection.name}' has no property with indexSearchable")
@@ -64,7 +64,7 @@ def keywords(
 
 
 def _weighted(given: str) -> tuple[str, float]:
-    """Split `title^2` into name and weight. A weight that is no number is 0, as on the server."""
+    """Split `title^2` into name and weight. The default weight is 1, and an invalid weight is 0, as on the server."""
     # The server drops the error of parsing the number:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher.go#L302-L303
     name, *weights = given.split("^")
@@ -75,7 +75,7 @@ def _weighted(given: str) -> tuple[str, float]:
 
 
 class Ranking:
-    """Scores the documents of one partition."""
+    """Computes the BM25 scores of one keyword search for the documents of one partition."""
 
     def __init__(self, wanted: Keywords, collection: Collection, partition: Partition) -> None:
         self.wanted = wanted
@@ -86,7 +86,10 @@ class Ranking:
         self.b = settings.get("b") or 0.0
 
     def best(self, limit: int, allowed: AbstractSet[int] | None = None) -> list[tuple[int, float]]:
-        """Return documents with their scores in float32, best first. Equal scores stay in the order of insertion."""
+        """Return up to `limit` (document number, float32 score) pairs, best first. Ties stay in insertion order.
+
+        `allowed` restricts the results to these document numbers.
+        """
         if len(self.partition.documents) > FEW:
             with suppress(ImportError):
                 return _best_with_numpy(self, limit, allowed)
@@ -122,11 +125,14 @@ class Ranking:
         return [TokenizedQuery(indexes, self.words(*key)) for key, indexes in alike.items()]
 
     def words(self, analyzer: Analyzer, stopwords: frozenset[str]) -> Counter[str]:
-        """Split the query into words."""
+        """Tokenize the query text, and count each token that is not a stopword."""
         return Counter(token for token in analyzer.tokens(self.wanted.text) if token and token not in stopwords)
 
     def rarity(self, query: TokenizedQuery, word: str) -> float:
-        """Return the inverse document frequency of a word, from the mean over the properties that have it."""
+        """Return a word's inverse document frequency (IDF).
+
+        Its document count is the mean over properties that have it.
+        """
         counts = [count for index in query.indexes if (count := len(index.postings(word).documents))]
         # The server divides integers, so the mean is rounded down:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher_block.go#L202
@@ -134,11 +140,11 @@ class Ranking:
         return log(1 + (len(self.partition.documents) - frequency + 0.5) / (frequency + 0.5))
 
     def weight(self, query: TokenizedQuery, index: TextIndex, word: str) -> float:
-        """Return the most that a word in one property can add to a score."""
+        """Return a word's BM25 weight in one property: IDF * count in the query * weight of the property."""
         return self.rarity(query, word) * query.words[word] * self.wanted.weights[index.name]
 
     def length_terms(self, index: TextIndex) -> tuple[float, float]:
-        """Return what damps the frequency of a word: a fixed part, and one for each token of the text."""
+        """Return the two terms of BM25's length normalization: `k1 * (1 - b)` and `k1 * b / average_length`."""
         average = self.average_length(index)
         return self.k1 * (1 - self.b), self.k1 * self.b / average if average else 0.0
 
@@ -155,13 +161,16 @@ class Ranking:
         return len(query.words) if self.wanted.operator in ("And", "AndCross") else self.wanted.minimum
 
     def counted(self, query: TokenizedQuery, index: TextIndex) -> Sequence[TextIndex]:
-        """Return the properties that must have these words for one property to be scored."""
+        """Return the indexes in which to count matching words: `query.indexes` for `AndCross`, else only `index`."""
         return query.indexes if self.wanted.operator == "AndCross" else [index]
 
     def with_enough_words(
         self, query: TokenizedQuery, index: TextIndex, allowed: AbstractSet[int] | None
     ) -> AbstractSet[int] | None:
-        """Return the allowed documents with enough of the words, None for all."""
+        """Return the documents in `allowed` that contain as many query words as the search operator requires.
+
+        None means all documents, both for `allowed` and for the result.
+        """
         if (least := self.least_words(query)) <= 1:
             return allowed
         found = Counter[int]()
@@ -182,7 +191,7 @@ class Ranking:
 
 
 def _best_with_numpy(ranking: Ranking, limit: int, allowed: AbstractSet[int] | None) -> list[tuple[int, float]]:
-    """Return what `Ranking.best` does, in less time."""
+    """Compute the same result as `Ranking.best`, but faster, with numpy."""
     import numpy as np
 
     size = ranking.partition.next_document
@@ -212,7 +221,7 @@ def _best_with_numpy(ranking: Ranking, limit: int, allowed: AbstractSet[int] | N
 
 
 def _word_counts(indexes: Iterable[TextIndex], words: Iterable[str], size: int) -> NDArray[np.int32]:
-    """Return how many of the words each document has in some properties."""
+    """Count for each document number how many of `words` occur in at least one of `indexes`."""
     import numpy as np
 
     counts = np.zeros(size, np.int32)

@@ -38,7 +38,7 @@ VALUES: Mapping[str, str] = {
     "valueGeoRange": "geoCoordinates",
     **{f"value{kind.capitalize()}{suffix}": kind for kind in KINDS[:-1] for suffix in ("", "Array")},
 }
-"""The keys of values, and the data type that each stands for."""
+"""Maps each value key of a `where` clause, such as `valueInt`, to its data type."""
 IDS = frozenset({"id", "_id"})
 TIMES = frozenset({"_creationTimeUnix", "_lastUpdateTimeUnix"})
 
@@ -87,7 +87,10 @@ def _parse(where: Mapping[str, Any]) -> WhereClause:
 
 
 def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
-    """Check that a path ends with a property and that properties and classes alternate."""
+    """Validate a filter path, and return it as a tuple.
+
+    Properties and classes must alternate, and a property is last.
+    """
     names = tuple(each or "" for each in path)
     nested = len(names) == 1 and ("." in names[0] or "[" in names[0])
     properties = all(PROPERTY.fullmatch(measured_property(name) or name) for name in names[::2])
@@ -102,12 +105,12 @@ def measured_property(element: str) -> str | None:
 
 
 def value_key(kind: str) -> str:
-    """Return the key for values of a data type."""
+    """Return the value key of a `where` clause for a data type, such as `valueInt` for "int"."""
     return f"value{kind[0].upper()}{kind[1:]}"
 
 
 def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
-    """Refuse a filter that does not fit the schema."""
+    """Raise `Refusal` if a filter's properties or value types do not match the schema."""
     for operand in clause.operands:
         _check(operand, collection, store)
     if clause.operands:
@@ -130,7 +133,10 @@ def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
 
 
 def definition_at(path: Sequence[str], element: str, collection: Collection, store: Store) -> Mapping[str, Any]:
-    """Return the definition of the property at the end of a path."""
+    """Return the definition of the property `element` in the class that a filter's `path` ends in.
+
+    Raises `Refusal` if the class or property does not exist, or if the property is an object.
+    """
     target = collection if len(path) == 1 else store.collections.get(path[-2])
     if target is None:
         raise Refusal(f"class '{path[-2]}' does not exist")
@@ -142,7 +148,7 @@ def definition_at(path: Sequence[str], element: str, collection: Collection, sto
 
 
 def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
-    """Refuse a value of another type than the property has."""
+    """Raise `Refusal` if the type of a filter's value does not match the property's data type."""
     name, data_type = definition["name"], definition["dataType"][0]
     if is_reference(definition):
         if clause.kind != "int":
@@ -154,13 +160,13 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
     base = data_type.removesuffix("[]")
     if base == "uuid" and clause.operator not in COMPARISONS | CONTAINS:
         raise Refusal(f"'{name}' is of type {data_type}: filters can't use {clause.operator}")
-    # The server converts nothing here: it refuses even valueInt for a number. A uuid takes valueText.
+    # The server converts nothing here: it even rejects valueInt for a number. A uuid takes valueText.
     wanted = "text" if base == "uuid" else base
     if clause.kind != wanted and not (clause.kind == "string" and wanted == "text"):
         raise Refusal(f"'{name}' is of type {data_type}: use {value_key(wanted)}, not {value_key(clause.kind)}")
 
 
-# Find the documents that match a filter, and note where a real server finds others.
+# Find the documents that match a filter, and record warnings where a server bug would give other matches.
 
 
 _ORDERS: Mapping[str, Callable[[Any, Any], bool]] = {
@@ -173,16 +179,17 @@ RANGES = frozenset(_ORDERS)
 
 
 class OnlyStopwords(Refusal):
-    """A text filter whose value has no token but stopwords."""
+    """The error for a text filter whose value has no tokens other than stopwords."""
 
     def __init__(self) -> None:
         super().__init__("the filter value has only stopwords: see invertedIndexConfig.stopwords of the class")
 
 
 class Evaluation:
-    """Evaluates filters on the objects of one class, or of one tenant. Callers must not change the sets that they get.
+    """Evaluates filters on the objects of one class, or of one tenant. Callers must not modify the returned sets.
 
-    `has_geo_index` is False for the requests in which a server does not look into that index.
+    `has_geo_index` is False for requests in which a real server does not use the geo index. Geo matches then cause a
+    warning.
     """
 
     def __init__(self, collection: Collection, tenant: str, store: Store, *, has_geo_index: bool = True) -> None:
@@ -196,7 +203,11 @@ class Evaluation:
         self.settings: Mapping[str, Any] = collection.document["invertedIndexConfig"]
 
     def found_by_server(self, clause: WhereClause, limit: int) -> tuple[str, set[int]] | None:
-        """Return the property and the documents of a filter that a server stops reading at `limit`, None for others."""
+        """Simulate a server that stops reading a filter's index after `limit` matches.
+
+        Returns the property name and the documents that the server would find. Returns None for filters that a server
+        reads completely: only a single range or `Like` condition without a range index stops early.
+        """
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go
         while len(clause.operands) == 1 and clause.operator != "Not":
             (clause,) = clause.operands
@@ -209,7 +220,7 @@ class Evaluation:
         return clause.path[0], limited._found(clause)
 
     def found(self, clause: WhereClause) -> set[int]:
-        """Return the documents that match."""
+        """Return the document numbers of the objects that match a filter."""
         found = self._found(clause)
         if self.partition.spellings and _has_id(clause):
             self.note_spellings(clause, found)
@@ -248,7 +259,7 @@ class Evaluation:
         return self.matching(clause, definition)
 
     def by_id(self, clause: WhereClause) -> set[int]:
-        """Compare the uuids of the objects."""
+        """Return the documents that match a filter condition on the object's uuid."""
         id = _single(clause)
         if self._ids_as_written:
             return self.compared(clause, self.partition.written_ids(), [id])
@@ -258,7 +269,10 @@ class Evaluation:
         return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [id])
 
     def note_late_objects(self, name: str, documents: set[int]) -> None:
-        """Note the fault if one of the documents is older than a property. An update without it does not help."""
+        """Record a `LATE_PROPERTY` warning if one of `documents` predates the property `name` and has no value for it.
+
+        A real server's null and length indexes miss such an object, even after an update that leaves the property out.
+        """
         tenant = self.tenant if self.collection.multi_tenant else ""
         if added := self.collection.history.late_properties.get(name, {}).get(tenant):
             first_document, _ = added
@@ -267,12 +281,15 @@ class Evaluation:
                 self.store.faults.append(server_faults.LATE_PROPERTY.about(name))
 
     def note_underscore(self, name: str, documents: set[int]) -> None:
-        """Note the fault if one of the documents has a value of a property that a server takes for an internal one."""
+        """Record an `UNDERSCORE_NAME` warning if `name` starts with `_` and one of `documents` has a value for it.
+
+        A real server treats such a property as internal.
+        """
         if name.startswith("_") and any(name in self.partition.documents[each].properties for each in documents):
             self.store.faults.append(server_faults.UNDERSCORE_NAME.about(name))
 
     def note_stale_lengths(self, name: str, clause: WhereClause, documents: set[int]) -> None:
-        """Note the fault if a server reads other documents from its index of lengths."""
+        """Record a `STALE_STATE` warning if a server's stale length index would not match exactly `documents`."""
         compare: Callable[[int, int], bool] = _ORDERS.get(clause.operator, eq)
         for document, lengths in self.partition.stale_states.get(("indexPropertyLength", name), {}).items():
             if any(compare(length, clause.value) for length in lengths) != (document in documents):
@@ -280,9 +297,9 @@ class Evaluation:
                 return
 
     def note_stale_nulls(self, name: str, clause: WhereClause, documents: set[int]) -> None:
-        """Note the fault if a server's null index has a wrong entry, or lacks one of the documents.
+        """Record a `STALE_STATE` warning if a server's null index has a wrong entry, or lacks one of `documents`.
 
-        The client repairs the latter, and shows that by asking only for `IsNull false`.
+        Missing entries count only for `IsNull true`. The client's workaround for them asks only for `IsNull false`.
         """
         stale = self.partition.stale_states.get(("indexNullState", name), {})
         if any(stale.values()) or (clause.value and not documents.isdisjoint(stale)):
@@ -291,14 +308,14 @@ class Evaluation:
             self.note_underscore(name, documents)
 
     def note_spellings(self, clause: WhereClause, found: set[int]) -> None:
-        """Note the fault if a filter has other matches with the uuids as they were written."""
+        """Record a `UUID_SPELLING` warning if a server, which indexes uuids as spelled, would not match `found`."""
         as_written = copy(self)
         as_written._ids_as_written = True
         if different := as_written._found(clause) ^ found:
             self.store.faults.append(server_faults.UUID_SPELLING.about(self.partition.spellings[min(different)]))
 
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
-        """Note the fault if a comparison has another result with dates that overflow."""
+        """Record a `FAR_DATE` warning if overflowing dates change the matches of a date range filter on a server."""
         dates = index.terms.values
         if clause.operator in RANGES and any(each != overflowed(each) for each in (term, *dates[:1], *dates[-1:])):
             name = clause.path[0]
@@ -307,7 +324,7 @@ class Evaluation:
                 self.store.faults.append(server_faults.FAR_DATE.about(name))
 
     def combined(self, operator: str, results: list[set[int]]) -> set[int]:
-        """Combine the results of operands or values."""
+        """Combine sets of documents by `operator`: return their intersection, union, or the union's complement."""
         if operator in ("And", "ContainsAll"):
             return reduce(set[int].intersection, sorted(results, key=len))
         if operator == "Not" and len(results) > 1:
@@ -316,7 +333,10 @@ class Evaluation:
         return union if operator in ("Or", "ContainsAny") else self.partition.documents.keys() - union
 
     def contained(self, clause: WhereClause) -> set[int]:
-        """Match any, all or none of a list of values. ContainsAny skips stopwords."""
+        """Return the documents that match `ContainsAny`, `ContainsAll` or `ContainsNone`.
+
+        `ContainsAny` skips values that have only stopwords. The other two operators raise `OnlyStopwords`.
+        """
         if not is_list(clause.value):
             raise Refusal(f"{clause.operator} needs a list of values, {excerpt(clause.value)} was given")
         results: list[set[int]] = []
@@ -331,7 +351,7 @@ class Evaluation:
         return self.combined(clause.operator, results)
 
     def matching(self, clause: WhereClause, definition: Mapping[str, Any]) -> set[int]:
-        """Compare a property that is no reference."""
+        """Return the documents that match a condition on the value of a property that is not a cross-reference."""
         name, data_type = definition["name"], definition["dataType"][0]
         if data_type == "geoCoordinates":
             if not definition["indexFilterable"]:
@@ -353,12 +373,15 @@ class Evaluation:
         if clause.operator in {*RANGES, "Like"} and not definition["indexFilterable"] and name in self.partition.left:
             self.store.faults.append(server_faults.OLD_WORDS.about(name))
         if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
-            # The index for ranges has no objects without a value.
+            # The range index does not contain objects without a value.
             return {document for document in found if name in self.partition.documents[document].properties}
         return found
 
     def text_terms(self, clause: WhereClause, definition: Mapping[str, Any]) -> list[Term]:
-        """Split a text into tokens. Stopwords are dropped where the tokens are words."""
+        """Return the distinct tokens of a text filter's value, or its patterns for `Like`.
+
+        Stopwords are dropped, except for `Like`. Raises `OnlyStopwords` if no token is left.
+        """
         text, analyzer = _single(clause), Analyzer.of(definition)
         if clause.operator == "Like":
             tokens = analyzer.patterns(text)
@@ -427,7 +450,7 @@ class Evaluation:
         }
 
     def value_index(self, definition: Mapping[str, Any]) -> TermIndex:
-        """Index a property by the tokens of its texts, or by its values."""
+        """Return the inverted index of a property's values, or of its tokens for text. It is built on first use."""
         name, base = definition["name"], definition["dataType"][0].removesuffix("[]")
         split: Callable[[Any], Iterable[Term]] = lambda value: (value,)  # noqa: E731 - one of four
         if base == "text":
@@ -446,7 +469,7 @@ class Evaluation:
         return self.partition.index(name, terms)
 
     def null_index(self, definition: Mapping[str, Any]) -> TermIndex:
-        """Index a property by whether it is missing. Empty texts and lists count as missing."""
+        """Return the index for `IsNull` filters on a property. Empty texts and empty lists count as null."""
         name: str = definition["name"]
         if not self.settings.get("indexNullState"):
             raise _missing_index(name, "invertedIndexConfig.indexNullState")
@@ -456,7 +479,7 @@ class Evaluation:
         return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
 
     def length_index(self, definition: Mapping[str, Any]) -> TermIndex:
-        """Index a property by length. Missing values have length 0 if nulls are indexed."""
+        """Return the index for `len(...)` filters on a property. Missing values have length 0 if nulls are indexed."""
         name, data_type = definition["name"], definition["dataType"][0]
         if not self.settings.get("indexPropertyLength"):
             raise _missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
@@ -473,7 +496,7 @@ class Evaluation:
         return self.partition.index(f"len {name}", lengths)
 
     def time_index(self, name: str) -> TermIndex:
-        """Index objects by the time of their creation or last update, in milliseconds as text."""
+        """Return the index of creation times or last update times. Its terms are milliseconds, as strings."""
         if not self.settings.get("indexTimestamps"):
             raise _missing_index(name, "invertedIndexConfig.indexTimestamps")
         if name == "_creationTimeUnix":
@@ -487,14 +510,17 @@ def _has_id(clause: WhereClause) -> bool:
 
 
 def _like_pattern(text: str) -> re.Pattern[str]:
-    """Compile wildcards. Each part between stars stays at its first match, which loses none and never backtracks."""
+    """Compile a `Like` pattern with the wildcards `*` and `?` to a regular expression.
+
+    Each part between stars is an atomic group at its first match. That loses no matches, and avoids backtracking.
+    """
     first, *others = (re.escape(part).replace(r"\?", ".") for part in re.split(r"\*+", text))
     middle = "".join(f"(?>.*?{part})" for part in others[:-1])
     return re.compile(f"{first}{middle}.*{others[-1]}" if others else first)
 
 
 def overflowed(instant: int) -> int:
-    """Return nanoseconds as the indexes of a server have them, in 64 bits."""
+    """Wrap a time in nanoseconds around to a signed 64-bit integer, as a server's indexes do."""
     return (instant + 2**63) % 2**64 - 2**63
 
 
@@ -504,13 +530,13 @@ def _missing_index(name: str, setting: str = "indexFilterable of the property") 
 
 
 def _check_indexed(definition: Mapping[str, Any]) -> None:
-    """Refuse a property without any inverted index."""
+    """Raise `Refusal` if a property has no inverted index of any kind."""
     if not any(definition[flag] for flag in FLAGS):
         raise _missing_index(definition["name"])
 
 
 def _single(clause: WhereClause) -> Any:
-    """Return a value that must not be a list."""
+    """Return the value of a filter condition. Raises `Refusal` if it is a list."""
     if is_list(clause.value):
         raise Refusal(
             f"{clause.operator} needs a single value, {excerpt(clause.value)} was given: use ContainsAny for lists"
@@ -519,7 +545,7 @@ def _single(clause: WhereClause) -> Any:
 
 
 def _time_term(clause: WhereClause) -> str:
-    """Return a time in milliseconds as text."""
+    """Return the value of a timestamp filter, which is a date or milliseconds, as a string of milliseconds."""
     value: str = _single(clause)
     if clause.kind == "date":
         return str(nanoseconds(value) // 1_000_000)

@@ -28,7 +28,7 @@ PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 
 
 def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
-    """Sort results by the scores of the reranker. A value that is no string counts as an empty one."""
+    """Sort results by the reranker's scores, best first. A property value that is not a string is scored as ""."""
     reranker = require_function(server.reranker, "reranker", "reranker", "word_reranker")
     if not results:
         return []
@@ -44,7 +44,7 @@ def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[st
 
 
 def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
-    """Add a text to each result for `singleResult`, and one to the first result for `groupedResult`."""
+    """Add generated texts to search results: `singleResult` to each result, and `groupedResult` to the first."""
     generator = require_function(server.generator, "generative", "generator", "echo_generator")
     single: Mapping[str, Any] = argument.get("singleResult") or {}
     grouped: Mapping[str, Any] = argument.get("groupedResult") or {}
@@ -61,7 +61,10 @@ def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[
 
 
 def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:
-    """Return the properties of an object as prompts have them."""
+    """Return an object's property values as strings for a prompt, without references and blobs.
+
+    If `chosen` is not empty, only those properties are returned.
+    """
     definitions = row.collection.properties
     return {
         name: json_text(value) if is_list(value) or is_object(value) else value_text(value)
@@ -73,7 +76,10 @@ def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:
 
 
 def _filled_task(task: str, objects: Sequence[Mapping[str, str]]) -> str:
-    """Return a task followed by all objects. A placeholder gets the value of the first object that has one."""
+    """Build the prompt for a grouped task: the task, followed by all objects as JSON.
+
+    A placeholder such as `{title}` gets its value from the first object that has the property.
+    """
     filled = PLACEHOLDER.sub(
         lambda found: next((each[found[1]] for each in objects if found[1] in each), found[1]), task
     )

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class RowGroup:
-    """The results that have the same value of the property `name`."""
+    """One group of a `groupBy` search: the results in `hits`, which have `value` in the property `name`."""
 
     position: int
     name: str
@@ -35,17 +35,17 @@ class RowGroup:
 
     @property
     def distances(self) -> list[float]:
-        """The distances of the hits. After a keyword or hybrid search, servers look only at the first."""
+        """The distances of the hits. After a keyword or hybrid search, only the first hit counts, as on servers."""
         return [hit.distance or 0.0 for hit in self.hits[: 1 if self.by_score else None]]
 
 
 def first_row(result: Row | RowGroup) -> Row:
-    """Return the object that stands for a result."""
+    """Return the first hit of a group, or the result itself if it is a row."""
     return result.hits[0] if isinstance(result, RowGroup) else result
 
 
 def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
-    """Group the results of a vector search. Missing values are the empty text."""
+    """Group the results of a vector search by a property. Objects without a value go into the group ""."""
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
     definition = collection.require_property(name)
@@ -60,7 +60,10 @@ def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collecti
 
 
 def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
-    """Group the results of a keyword search. The server groups only by texts, and drops missing values."""
+    """Group the results of a keyword or hybrid search by the whole value of a property.
+
+    As on the server, only text, date and uuid properties give groups, and objects without a value are dropped.
+    """
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
     definition = collection.properties.get(name)
@@ -78,9 +81,9 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
 def _grouped(
     rows: Sequence[Row], name: str, group_by: Mapping[str, Any], values: Callable[[Row], Iterable[str]]
 ) -> list[RowGroup]:
-    """Collect groups in the order of their first hits, up to the limits in `groupBy`.
+    """Group rows by `values(row)`, in the order of the groups' first hits, up to the limits in `group_by`.
 
-    Once a value of an object would need one group too many, its other values do not count, as on the server.
+    As on the server, if one value of a row would exceed the number of groups, its remaining values are skipped.
     """
     most, largest = group_by["groups"], group_by["objectsPerGroup"]
     found: dict[str, list[Row]] = {}
@@ -95,14 +98,17 @@ def _grouped(
 
 
 def _json_text(value: Any) -> str:
-    """Return the text of a value in a group: JSON without the quotes of texts."""
+    """Format a property value as a group name: as JSON, but without quotes around strings, and "" for None."""
     if is_object(value):
         return json_text(value)
     return "" if value is None else value_text(value, smallest=-6, largest=21, width=2)
 
 
 def merge_similar(rows: Sequence[Row], group: Mapping[str, Any]) -> list[Row]:
-    """Return one row for each cluster of similar vectors: the first one (closest), or a merged one (merge)."""
+    """Apply the argument `group`: cluster rows with similar vectors, and return one row for each cluster.
+
+    The type `closest` returns a cluster's first row, and `merge` returns a row that combines all of its rows.
+    """
     if group.get("type") is None:
         raise Refusal("group needs a type: closest or merge")
     found = _clusters(rows, group["force"])
@@ -110,7 +116,7 @@ def merge_similar(rows: Sequence[Row], group: Mapping[str, Any]) -> list[Row]:
 
 
 def _clusters(rows: Iterable[Row], force: float) -> list[list[Row]]:
-    """Put each row into the first cluster that has a vector closer than the force."""
+    """Cluster rows by vector. A row joins the first cluster with a vector at a scaled cosine distance below `force`."""
     found: list[list[tuple[Row, array[float] | None]]] = []
     for row in rows:
         vector = row.partition.vector(row.stored.document, "")
@@ -126,7 +132,7 @@ def _clusters(rows: Iterable[Row], force: float) -> list[list[Row]]:
 
 
 def _half_cosine(one: array[float], other: array[float]) -> float:
-    """Return the cosine distance scaled to 0 to 1. It is 1 for zero vectors."""
+    """Return the cosine distance, scaled to the range from 0 to 1. It is 1 if either vector is zero."""
     lengths = sqrt(sum(a * a for a in one) * sum(b * b for b in other))
     return (1 - sum(a * b for a, b in zip(one, other, strict=True)) / lengths) / 2 if lengths else 1.0
 
@@ -148,7 +154,7 @@ def _merged_row(cluster: Sequence[Row]) -> Row:
 
 
 def _merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
-    """Merge the values of a property. None for types that can't be merged."""
+    """Merge the values that a cluster's rows have for a property. Returns None if the data type can't be merged."""
     data_type: str = definition["dataType"][0]
     if not values:
         return None
@@ -164,7 +170,7 @@ def _merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
 
 
 def _merged_text(values: Sequence[str]) -> str:
-    """Return the first text, with the other ones in parentheses."""
+    """Merge distinct texts into the form "first (second, third)"."""
     first, *others = dict.fromkeys(values)
     return f"{first} ({', '.join(others)})" if others else first
 

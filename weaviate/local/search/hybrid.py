@@ -1,4 +1,4 @@
-"""hybrid: a vector search and a keyword search whose results are fused."""
+"""Hybrid search: a vector search and a keyword search whose results are fused."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class HybridSearch:
     def fuse(
         self, near: Sequence[tuple[int, float]], keywords: Sequence[tuple[int, float]], id_of: Callable[[int], str]
     ) -> list[Fused]:
-        """Fuse documents with distances and documents with scores."""
+        """Fuse vector results, as (document, distance), and keyword results, as (document, score), into one ranking."""
         lists = [
             Results(self.vector_name, self.alpha, [(document, 1 - distance) for document, distance in near]),
             Results("keyword,bm25", 1 - self.alpha, keywords),
@@ -51,7 +51,7 @@ class HybridSearch:
 
 
 def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
-    """Check the `hybrid` argument of a query. Without a vector, its text is vectorized."""
+    """Validate and parse the `hybrid` argument of a query. Without a vector or sub-search, its text is vectorized."""
     given: float | None = argument.get("alpha")
     alpha = DEFAULT_ALPHA if given is None else given
     if not 0 <= alpha <= 1:
@@ -72,7 +72,7 @@ def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
 def _near_of(
     argument: Mapping[str, Any], near_vector: Mapping[str, Any] | None, near_text: Mapping[str, Any] | None
 ) -> Near:
-    """Return the vector search of a hybrid one."""
+    """Return the vector part of a hybrid search, from its `vector`, its sub-search, or else its query text."""
     if argument.get("vector") is not None:
         near_vector = {"vector": argument["vector"]}
     elif near_vector is None and near_text is None:
@@ -94,7 +94,7 @@ def _near_of(
 # The server compares the square of the difference with 1e-14:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L70-L75
 CLOSE = 1e-7
-"""Scores that differ by less are equal, as on the server."""
+"""Scores that differ by less than this count as equal, as on the server."""
 RANK_OFFSET = 60
 
 
@@ -109,7 +109,10 @@ class Results:
 
 @dataclass(slots=True)
 class Fused:
-    """A document with its combined score and the parts of it: name, original score and contribution."""
+    """A document with its fused score.
+
+    `parts` has (name, original score, contribution) for each search that found it.
+    """
 
     document: int
     score: float = 0.0
@@ -118,16 +121,17 @@ class Fused:
 
 
 def fuse(lists: Sequence[Results], id_of: Callable[[int], str], *, ranked: bool) -> list[Fused]:
-    """Add up the contributions of all lists, best first. Equal documents come by their last score, then by id.
+    """Fuse result lists by adding up each document's contributions, and return the documents best first.
 
-    A list contributes by rank, or by score relative to its best and worst. All sums are float32, as on the server.
+    A list contributes by rank if `ranked` is True, and otherwise by score, scaled between its worst and best score.
+    Ties are sorted by the score in the last list, then by id. All sums are float32, as on the server.
     """
     found: dict[int, Fused] = {}
     for results in lists:
         best, worst = results.scores[0][1], results.scores[-1][1]
         for position, (document, score) in enumerate(results.scores):
             if ranked:
-                # Ranks count from 0, and the offset is no setting:
+                # Ranks count from 0, and the offset is not configurable:
                 # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L31
                 share = 1 / (RANK_OFFSET + position)
             else:
@@ -173,7 +177,10 @@ def explained(each: Fused, id: str, *, ranked: bool) -> str:
 
 
 def autocut(values: Sequence[float], jumps: int) -> int:
-    """Return how many results to keep: up to the n-th jump of their scores or distances. Not positive keeps all."""
+    """Return how many results autocut keeps: those before the `jumps`-th jump in their scores or distances.
+
+    If `jumps` is 0 or negative, all results are kept.
+    """
     last = len(values) - 1
     if jumps <= 0 or last < 1 or values[-1] == values[0]:
         return len(values)
@@ -181,7 +188,7 @@ def autocut(values: Sequence[float], jumps: int) -> int:
     found = 0
     for position in range(1, len(heights)):
         before = heights[position - 1]
-        # The last value has no next one, so the server compares it with the two before it:
+        # The last value has no successor, so the server compares it with the two values before it:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/autocut/autocut.go#L34-L35
         after = heights[position + 1] if position < last else heights[position - 2] if position > 1 else before
         if heights[position] > before and heights[position] > after:
@@ -192,7 +199,10 @@ def autocut(values: Sequence[float], jumps: int) -> int:
 
 
 def _heights_above_line(values: Sequence[float]) -> Sequence[float]:
-    """Return how far values are above the line from the first to the last. In float32, because ties depend on it."""
+    """Scale values from 0 to 1, and return how far each is above the straight line from the first to the last.
+
+    The computation is in float32, because ties depend on the rounding.
+    """
     rises = float32s([value - values[0] for value in values])
     shares = float32s([rise / rises[-1] for rise in rises])
     step = single(1 / (len(values) - 1))

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 NEAR = ("nearVector", "nearObject", "nearText")
 ROUNDING = 1e-6
-"""Thresholds are compared in float32."""
+"""The tolerance that is added to distance thresholds, because distances are rounded to float32."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,19 +40,19 @@ class Near:
 
     @property
     def within(self) -> float | None:
-        """The largest distance of results, None without a threshold."""
+        """The maximum distance of results, from `distance` or `certainty`. None if the search has no threshold."""
         certainty, distance = self.argument.get("certainty"), self.argument.get("distance")
         return distance if certainty is None else 2 * (1 - certainty)
 
     @property
     def targets(self) -> Sequence[str]:
-        """The target vectors that the argument names, or the only one that it has a vector for."""
+        """The names of the target vectors. If none are named but `vectorPerTarget` has a single key, that key."""
         combined = mapping(self.argument.get("targets"))
         given = list(mapping(self.argument.get("vectorPerTarget")))
         return combined.get("targetVectors") or self.argument.get("targetVectors") or (given if len(given) == 1 else ())
 
     def with_first_target(self) -> Near:
-        """Search only the first target vector, as aggregates do."""
+        """Return a copy of this argument that searches only the first target vector, as aggregates do."""
         return Near(self.kind, {**self.argument, "targets": None, "targetVectors": self.targets[:1]})
 
 
@@ -95,7 +95,7 @@ def _depth(value: Any) -> int:
 
 
 def check_targets(collection: Collection, targets: Sequence[str]) -> None:
-    """Refuse a search without targetVectors in a class with several vectors."""
+    """Raise `Refusal` if a search names no target vectors, although the class has several and no default vector."""
     if not targets and len(collection.searched_vectors) > 1:
         raise Refusal(f"class '{collection.name}' has several vectors: set targetVectors to one or more of their names")
 
@@ -107,13 +107,13 @@ def metric_of(collection: Collection, name: str) -> str:
 
 
 def has_certainty(collection: Collection, near: Near) -> bool:
-    """Return False for several vectors, and for other distances than cosine."""
+    """Return True if a search has a certainty: it uses a single vector, with the cosine distance."""
     names = [name for name in near.targets or collection.searched_vectors if name in collection.vector_indexes]
     return len(near.targets) <= 1 and all(metric_of(collection, name) == "cosine" for name in names)
 
 
 def check_certainty(collection: Collection, near: Near) -> None:
-    """Refuse `certainty` for a search that has none."""
+    """Raise `Refusal` unless the search supports `certainty`, which needs a single vector with cosine distance."""
     check_targets(collection, near.targets)
     if not has_certainty(collection, near):
         raise Refusal("certainty needs a single vector with cosine distance: use distance instead")
@@ -163,7 +163,10 @@ class VectorSearch:
             raise Refusal(f"the vector has {dimensions_of(vector)} dimensions, the class has {column.dimensions}")
 
     def _combined(self, partition: Partition, allowed: AbstractSet[int] | None, limit: int | None) -> dict[int, float]:
-        """Return one distance for each document. All methods but the minimum need every vector of a document."""
+        """Combine each document's distances for all target vectors into one distance.
+
+        With any method except `minimum`, documents that lack one of the target vectors are left out.
+        """
         lists = [
             nearest(partition, name, metric_of(self.collection, name), vector, allowed)
             for name, vector in zip(self.names, self.vectors, strict=True)
@@ -181,7 +184,7 @@ class VectorSearch:
 
 
 def _by_distance(pairs: Sequence[tuple[int, float]]) -> list[tuple[int, float]]:
-    """Sort documents by distance, equal ones by insertion."""
+    """Sort (document number, distance) pairs by distance. Ties are in insertion order."""
     return sorted(pairs, key=lambda pair: (pair[1], pair[0]))
 
 
@@ -194,14 +197,14 @@ def _weighted_sum(weights: Sequence[float], distances: Sequence[float]) -> float
 
 
 def normalized(found: Mapping[int, float]) -> dict[int, float]:
-    """Scale distances to 0 for the smallest and 1 for the largest. Equal ones are 1."""
+    """Scale values linearly, so that the smallest is 0 and the largest is 1. If all are equal, they become 1."""
     least, greatest = min(found.values(), default=0.0), max(found.values(), default=0.0)
     spread = greatest - least
     return {document: (distance - least) / spread if spread else 1.0 for document, distance in found.items()}
 
 
 def vector_search(near: Near, server: ServerState, collection: Collection, tenant: str) -> VectorSearch:
-    """Look up the vectors that a near* argument stands for."""
+    """Build the `VectorSearch` for a near* argument: take its vectors, look up its object, or vectorize its text."""
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
     if near.kind == "nearText":
@@ -217,7 +220,10 @@ def vector_search(near: Near, server: ServerState, collection: Collection, tenan
 
 
 def _scaled(vector: array[float], collection: Collection, name: str) -> array[float]:
-    """For the cosine of multi-vectors, servers scale only the query to length 1, and with MUVERA not even that."""
+    """Normalize the parts of a multi-vector query if the metric is cosine. Other query vectors are unchanged.
+
+    Servers normalize only the query and not the stored multi-vectors. With MUVERA they normalize neither.
+    """
     if not collection.is_multi_vector(name) or metric_of(collection, name) != "cosine":
         return vector
     has_muvera = collection.vector_indexes[name]["vectorIndexConfig"]["multivector"]["muvera"]["enabled"]
@@ -227,7 +233,10 @@ def _scaled(vector: array[float], collection: Collection, name: str) -> array[fl
 def _given_vector(
     argument: Mapping[str, Any], collection: Collection, names: Sequence[str], place: int
 ) -> array[float]:
-    """Return the vector that nearVector has for a target vector, which may be named several times."""
+    """Return the query vector that `nearVector` gives for the target `names[place]`.
+
+    A target may occur several times in `names`, once for each of its query vectors.
+    """
     name = names[place]
     per_target: Mapping[str, Any] | None = argument.get("vectorPerTarget")
     vector: Any = argument.get("vector") if per_target is None else per_target.get(name)
@@ -245,7 +254,7 @@ def _given_vector(
 
 
 class NoVector(Refusal):
-    """The object of nearObject has no vector."""
+    """The error for a `nearObject` search whose object has no vector."""
 
 
 def _object_vector(
@@ -293,7 +302,7 @@ def _text_vectors(
 
 
 def _check_vectorized(collection: Collection, names: Sequence[str]) -> None:
-    """Refuse texts for vectors that no vectorizer makes."""
+    """Raise `Refusal` if a text search targets a vector that has no vectorizer."""
     if not set(names) <= set(collection.vectorized):
         raise Refusal(
             f"class '{collection.name}' has no vectorizer for this vector: give the vector of the text too, for example"
@@ -317,9 +326,10 @@ def _moved(vector: array[float], target: array[float], force: float, sign: int) 
 
 
 def diversify(rows: Sequence[Row], target: str, limit: int, balance: float, *, by_distance: bool) -> list[Row]:
-    """Choose `limit` rows. A balance of 1 looks only at relevance, 0 only at diversity.
+    """Select up to `limit` rows by maximal marginal relevance (MMR), so that they are relevant but not too similar.
 
-    Rows without the vector `target` keep their places.
+    A `balance` of 1 considers only relevance, and 0 only diversity. Relevance is the distance if `by_distance` is True,
+    and otherwise the score. Rows without the vector `target` keep their positions.
     """
     if not 0 <= balance <= 1:
         raise Refusal(f"MMR balance must be between 0 and 1, {balance} was given")
@@ -343,7 +353,7 @@ def _in_diverse_order(
     target: str,
     balance: float,
 ) -> Iterator[Row]:
-    """Yield the most relevant row, then always the best one by relevance and by its distance from those before."""
+    """Yield rows in MMR order: the most relevant first, then by relevance and by distance from the earlier rows."""
     gaps: dict[int, float] = dict.fromkeys(vectors, inf)
     worth: Mapping[int, float] = relevance
     while gaps:
@@ -357,5 +367,5 @@ def _in_diverse_order(
 
 
 def _distance(metric: str, one: array[float], other: array[float]) -> float:
-    """Return the distance of two results. For the cosine, the server takes their length for 1."""
+    """Return the distance of two vectors for MMR. For cosine, the server assumes that both are normalized."""
     return max(0.0, 1 + METRICS["dot"](one, other)) if metric == "cosine" else METRICS[metric](one, other)

@@ -1,4 +1,4 @@
-"""Vector searches with numpy, which is imported only if they are used."""
+"""Vector searches with numpy. This module is imported only when a search is large enough to need it."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def nearest(
 
 
 def distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray[np.float32]:
-    """Return the distance of every row from a vector."""
+    """Return the distance from `query` to each vector in a column, in the column's order."""
     matrix = np.frombuffer(column.values, dtype=np.float32).reshape(-1, column.dimensions)
     wanted = np.array(query, dtype=np.float32)
     found: NDArray[Any]
@@ -77,7 +77,7 @@ def _cosine_distances(
 
 
 def multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector) -> list[float]:
-    """Return the negative MaxSim of each multi-vector."""
+    """Return the distance from `query` to each multi-vector, as the negative MaxSim score."""
     wanted, *objects = (
         np.frombuffer(each, dtype=np.float32).reshape(-1, query.dimensions) for each in (query, *vectors)
     )

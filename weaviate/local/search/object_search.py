@@ -37,10 +37,10 @@ Found = list[tuple[int, float]]
 
 
 class ObjectSearch:
-    """A search in one class, for GraphQL and for messages. Its arguments have the names of those of `Get`.
+    """A search in one class, for GraphQL and for messages. `arguments` has the same keys as the arguments of `Get`.
 
-    `additional_fields` is the metadata that is asked for. `check_references` gets the rows whose references a real
-    server would read, and may refuse them.
+    `additional_fields` are the names of the requested metadata fields. `check_references` is called with the rows whose
+    references a real server would read, and may raise `Refusal`.
     """
 
     def __init__(
@@ -79,9 +79,10 @@ class ObjectSearch:
         """The results of a vector search that its threshold has removed from the page."""
 
     def results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
-        """Run the query. Expired objects are taken from the finished page, as on the server.
+        """Run the query, and return its results.
 
-        `is_returned` tells whether the query returns a property.
+        With `filterExpiredObjects`, expired objects are removed after pagination, as on the server. `is_returned`
+        returns True for the name of a property that the query returns.
         """
         results, settings = self.all_results(), self.collection.time_to_live
         if not settings.get("filterExpiredObjects"):
@@ -112,7 +113,7 @@ class ObjectSearch:
         return [self.row(stored, has_additional=grouped) for stored in self.page()]
 
     def page(self) -> Iterable[StoredObject]:
-        """Return a page of objects: by id, by insertion if there is a filter, or sorted."""
+        """Return a page of a listing. Without `sort`, it is in id order, or in insertion order with a filter."""
         limit, offset = self.limit(), self.offset
         if offset < 0:
             raise Refusal(f"offset must not be negative, {offset} was given")
@@ -128,7 +129,7 @@ class ObjectSearch:
         return first[offset:]
 
     def first_objects(self, allowed: set[int] | None, count: int) -> list[StoredObject]:
-        """Return the beginning of a listing."""
+        """Return the first `count` objects of a listing. `allowed` has the filter's matches, or is None without one."""
         if self.sort_keys:
             return first_sorted(self.partition, self.sort_keys, count, allowed)
         if allowed is None:
@@ -136,14 +137,17 @@ class ObjectSearch:
         return list(self.partition.inserted(nsmallest(count, allowed)))
 
     def note_sort_faults(self, first: Sequence[StoredObject], limit: int) -> None:
-        """Note what a server gets wrong if it sorts by reading an inverted index."""
+        """Record warnings for the bugs that a real server has when it sorts by reading an inverted index.
+
+        `first` has the first `limit` objects in the correct order.
+        """
         if len(self.sort_keys) != 1 or len(objects(self.arguments["sort"])) != 1 or self.allowed is None:
             return
         (key,) = self.sort_keys
         definition = self.collection.properties.get(key.name, {})
         if not definition.get("indexFilterable") or definition["dataType"][0] not in ("int", "number", "date"):
             return
-        # It does if that costs less than reading the objects:
+        # The server reads the index if that costs less than reading the objects:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go
         matches, index_cost = len(self.allowed), 200 * limit + 200 if key.descending else 100 * limit
         if index_cost > 590 * min(limit, matches) + 1700 * max(matches - limit, 0):
@@ -161,7 +165,7 @@ class ObjectSearch:
             check_certainty(self.collection, near)
         search = vector_search(near, self.server, self.collection, self.tenant)
         limit = self.limit()
-        # With a limit, the server applies a threshold to what is left, unless it combines several vectors.
+        # With a limit, the server applies the threshold after the limit, unless it combines several vectors.
         late = self.arguments.get("limit") is not None and len(search.names) == 1
         found = (search.unlimited() if late else search).run(self.partition, self.allowed, self.offset + limit)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
@@ -199,7 +203,7 @@ class ObjectSearch:
         )
 
     def hybrid_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.RowGroup]:
-        """Fuse a vector search and a keyword search. Groups have only objects with the keywords, as on the server."""
+        """Run a hybrid search. With `groupBy`, only objects that match the keywords are grouped, as on the server."""
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
         check_targets(self.collection, argument.get("targetVectors") or argument.get("targets") or ())
@@ -222,7 +226,7 @@ class ObjectSearch:
         documents = self.partition.documents
         fused = hybrid.fuse(near[:depth], scored, lambda document: documents[document].id)[: offset + limit]
         kept = fused[: self.autocut([each.score for each in fused])][offset:]
-        # If the vector alone decides, the server returns distances, but only if nothing else is selected.
+        # With alpha 1 the server returns distances, but only if no other metadata is selected.
         selected = self.additional_fields
         has_distance = (
             hybrid.alpha == 1 and not selected.isdisjoint(DISTANCES) and selected.isdisjoint(STORED_FIELDS | SCORES)
@@ -251,27 +255,30 @@ class ObjectSearch:
         return bm25.Ranking(wanted, self.collection, self.partition)
 
     def ranked(self, ranking: bm25.Ranking, limit: int) -> Found:
-        """Return the best documents. Of equal ones the first inserted are kept, and sorted by id."""
+        """Return the best `limit` (document, score) pairs of a keyword search.
+
+        Among equal scores, the documents that were inserted first are kept, and are then sorted by id.
+        """
         found = ranking.best(limit, self.allowed)
         return sorted(found, key=lambda pair: (-pair[1], self.partition.documents[pair[0]].id))
 
     def row(self, stored: StoredObject, **more: Any) -> Row:
-        """Return a result."""
+        """Build a result row for a stored object. `more` sets other fields of the row, such as `distance`."""
         return Row(self.server.store, self.collection, self.partition, self.tenant, stored, **more)
 
     def document_row(self, document: int, **more: Any) -> Row:
-        """Return a result by its document number."""
+        """Build a result row for the object with this document number."""
         return self.row(self.partition.documents[document], **more)
 
     @property
     def default_limit(self) -> int:
-        """The limit if the query has none. With offset or autocut it is smaller."""
+        """The limit for a query that sets none. A query with `offset` or `autocut` has a different, smaller default."""
         settings = self.server.settings
         paged = self.arguments.get("offset") is not None or self.arguments.get("autocut") is not None
         return settings.default_limit if paged else settings.default_query_limit
 
     def limit(self) -> int:
-        """Return the largest number of results."""
+        """Return the query's effective limit. Raises `Refusal` for 0, or for a page beyond QUERY_MAXIMUM_RESULTS."""
         settings, given = self.server.settings, self.arguments.get("limit")
         if given == 0:
             raise Refusal("limit must not be 0")
@@ -282,7 +289,7 @@ class ObjectSearch:
         return limit
 
     def hybrid_limit(self) -> int:
-        """Return the largest number of results of a hybrid search. A negative limit counts as none."""
+        """Return the effective limit of a hybrid search. A negative limit becomes the server's default limit."""
         settings, given = self.server.settings, self.arguments.get("limit")
         limit: int = self.default_limit if given is None else given
         limit = settings.default_limit if limit < 0 else limit
@@ -294,23 +301,26 @@ class ObjectSearch:
         return autocut(values, self.arguments.get("autocut") or 0)
 
     def cut(self, found: Found) -> Found:
-        """Apply `autocut`."""
+        """Apply the query's `autocut` to (document, score or distance) pairs, and return the pairs that are kept."""
         return found[: self.autocut([value for _, value in found])]
 
     def grouped(self, rows: list[Row]) -> Sequence[Row | grouping.RowGroup]:
-        """Apply `groupBy` to the results of a keyword search."""
+        """Apply `groupBy`, if the query has it, to the results of a keyword or hybrid search."""
         self.check_references(rows)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
         return rows if group_by is None else grouping.group_by_words(rows, group_by, self.collection)
 
     def merged(self, rows: list[Row]) -> list[Row]:
-        """Apply `group`."""
+        """Apply the argument `group`, if the query has it, which reduces rows with similar vectors to one row."""
         group: Mapping[str, Any] | None = self.arguments.get("group")
         return rows if group is None else grouping.merge_similar(rows, group)
 
 
 def _far_dates(name: str, stored: StoredObject) -> tuple[int, ...]:
-    """Return the date of a property if it overflows on a server. Parsing all dates would slow down a first sort."""
+    """Return a date property's nanoseconds in a tuple if they overflow 64 bits on a server, and otherwise `()`.
+
+    The year is checked as text first, because parsing all dates would slow down the first sort.
+    """
     text: str | None = stored.properties.get(name)
     if text is None or "1678" <= text < "2262":
         return ()

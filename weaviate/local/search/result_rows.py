@@ -1,4 +1,4 @@
-"""An object as a search has found it."""
+"""The rows of search results: an object with its distance, score and generated texts."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ if TYPE_CHECKING:
 STORED_FIELDS = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
 SCORES = frozenset({"explainScore", "score"})
 DISTANCES = frozenset({"certainty", "distance"})
-"""Fields of `_additional`: those of every object, those of every result, and those of vector searches."""
+"""These sets are the fields of `_additional` for every object, for every search result, and for vector searches."""
 
 
 @dataclass(frozen=True, slots=True)
 class Generated:
-    """A filled prompt, and the generator's text for it or an error."""
+    """The result of one generator call: the filled-in prompt, and the generated text or an error message."""
 
     prompt: str
     text: str | None = None
@@ -32,7 +32,7 @@ class Generated:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One object of a result."""
+    """One object in the results of a search, with its distance, score and other search metadata."""
 
     store: Store
     collection: Collection
@@ -44,17 +44,17 @@ class Row:
     """None for the target of a reference."""
     explain: Callable[[], str] | None = None
     vector: array[float] | None = None
-    """Returned in place of the object's own vector."""
+    """If set, this vector is returned instead of the object's own vector."""
     has_additional: bool = False
     """True if `_additional` is an object even without values."""
     group_distance: float | None = None
     """The distance that a result of a hybrid search has in a group."""
     rerank_score: float | None = None
     generated: Mapping[str, Generated] | None = None
-    """`singleResult` and `groupedResult`."""
+    """The generated texts, under the keys `singleResult` and `groupedResult`."""
 
     def target(self, type_name: str, id: str) -> Iterator[Row]:
-        """Yield the object of a type if it exists."""
+        """Yield the row for a cross-reference's target `id` in the class `type_name`, if that object exists."""
         collection = self.store.collections.get(type_name) or self.store.collections.get(type_name.removeprefix("_"))
         if collection is None:
             return

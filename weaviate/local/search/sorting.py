@@ -45,9 +45,8 @@ COMPARED: Mapping[str, Callable[[Any], Any]] = {
 
 
 def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[SortKey]:
-    """Return the keys for some paths and orders. Properties without an order have none."""
-    # An unknown order is no error on the server:
-    # "listing" in tests/local/recordings/objects.json
+    """Return the sort keys for (path, "asc" or "desc") pairs. Object properties have no order, and are skipped."""
+    # The server does not reject an unknown order: "listing" in tests/local/recordings/objects.json
     return [
         SortKey(path[0], value, order == "desc", scan_for(collection.properties.get(path[0])))
         for path, order in dict.fromkeys((tuple(path), order) for path, order in wanted)  # a repetition changes nothing
@@ -56,7 +55,7 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
 
 
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
-    """Return the key for one path, None if its values have no order."""
+    """Return the function that gives an object's sort value for `path`, or None for an object property."""
     if len(path) != 1:
         raise Refusal(f"the path to sort by must be one property, {excerpt(path)} was given")
     name = path[0]
@@ -84,7 +83,10 @@ def _key_of_values(name: str, compared: Callable[[Any], Any]) -> Callable[[Store
 def first_sorted(
     partition: Partition, keys: Sequence[SortKey], count: int, allowed: AbstractSet[int] | None = None
 ) -> list[StoredObject]:
-    """Return the first objects in an order. Equal ones come by id, or by insertion if there is a filter."""
+    """Return the first `count` objects in the order of `keys`. `allowed` restricts them to a filter's matches.
+
+    Ties are sorted by id, or by insertion if there is a filter.
+    """
     if allowed is None:
         return list(islice(partition.ordered((*keys, BY_ID)), count))
     if len(allowed) * 20 < len(partition.documents):
@@ -93,9 +95,9 @@ def first_sorted(
 
 
 def check_cursor(after: str | None, limit: int | None, offset: int, *, alone: bool = True) -> str | None:
-    """Return the id after which a page begins, empty for the first page, None without a cursor.
+    """Validate the cursor `after`, and return it as a normalized id: "" for the first page, None without a cursor.
 
-    `alone` is False if there are other arguments that can't stand beside a cursor.
+    `alone` is False if the query has a filter, sort or search, which can't be combined with a cursor.
     """
     if after is None:
         return None
@@ -105,7 +107,7 @@ def check_cursor(after: str | None, limit: int | None, offset: int, *, alone: bo
 
 
 def check_page(offset: int, limit: int, maximum: int) -> None:
-    """Refuse a page beyond QUERY_MAXIMUM_RESULTS."""
+    """Raise `Refusal` if `offset + limit` exceeds `maximum`, the setting QUERY_MAXIMUM_RESULTS."""
     if offset + limit > maximum:
         raise Refusal(
             f"query maximum results exceeded: offset {offset} and limit {limit} go beyond the setting"
@@ -126,14 +128,14 @@ LAST_SECOND = "9999-12-31T23:59:59Z"
 
 
 def scan_for(definition: Mapping[str, Any] | None) -> Scan:
-    """Return the fastest scan for a property. None stands for metadata."""
+    """Return the fastest version of `Split.scan` for a property's data type. `definition` is None for metadata."""
     scans = {"int": _numbers, "number": _numbers, "boolean": _numbers, "text": _texts, "date": _dates}
     scan = None if definition is None else scans.get(definition["dataType"][0])
     return Split.scan if scan is None else partial(_property, scan)
 
 
 def _property(scan: Scan, split: Split, objects: Iterable[StoredObject]) -> None:
-    """Run a scan, unless the pivot has no value to compare with."""
+    """Run `scan`, the fast scan for a property. If the pivot has no value, split by missing values instead."""
     name, descending = split.key.name, split.key.descending
     if split.pivot.properties.get(name) is not None:
         scan(split, objects)
@@ -157,7 +159,11 @@ def _numbers(split: Split, objects: Iterable[StoredObject]) -> None:
 
 
 def _texts(split: Split, objects: Iterable[StoredObject]) -> None:
-    """Skip texts like the typical one. Of others, lower the first letters, and one more whenever they are equal."""
+    """Do the work of `Split.scan` for a text property, without converting whole texts to lowercase.
+
+    Texts in a range around the typical text are skipped, because they sort after the pivot. For the rest, only a prefix
+    is lowercased and compared. The prefix grows by one letter after each tie.
+    """
     name, descending = split.key.name, split.key.descending
     pivot: str = split.pivot.properties[name]
     lowered, letters = lower_case(pivot), slice(1)
@@ -186,7 +192,10 @@ def _texts(split: Split, objects: Iterable[StoredObject]) -> None:
 
 
 def _range_after(lowered: str, text: str, *, descending: bool) -> tuple[str, str]:
-    """Return a range of strings around `text`, possibly empty, that in lower case are all sorted after `lowered`."""
+    """Return the bounds of a range of strings around `text` that all sort after `lowered` when case is ignored.
+
+    The lower bound is inclusive, and the upper bound is exclusive. The range may be empty.
+    """
     pairs = enumerate(zip(lower_case(text), lowered, strict=False))
     at = next((at for at, (one, other) in pairs if one != other), None)
     if at is None:
@@ -203,7 +212,11 @@ def _range_after(lowered: str, text: str, *, descending: bool) -> tuple[str, str
 
 
 def _dates(split: Split, objects: Iterable[StoredObject]) -> None:
-    """Compare each date as a string with the pivot in the same time zone. Parse only those in the same second."""
+    """Do the work of `Split.scan` for a date property, without parsing most dates.
+
+    Each date is compared as a string with the pivot, converted to that date's time zone. Only dates in the same second
+    as the pivot are parsed.
+    """
     name, descending = split.key.name, split.key.descending
     pivot: str = split.pivot.properties[name]
     bounds: dict[str, tuple[str, str]] = {}
@@ -226,7 +239,7 @@ def _dates(split: Split, objects: Iterable[StoredObject]) -> None:
 
 
 def _second_in_zone(date: str, zone: str) -> tuple[str, str]:
-    """Return two strings that enclose the stored dates of a time zone with the same second as `date`."""
+    """Return lower and upper string bounds for the stored dates in the time zone `zone` with the second of `date`."""
     clock = nanoseconds(date) - nanoseconds(f"1970-01-01T00:00:00{zone}")
     second = date_text(min(clock, nanoseconds(LAST_SECOND)))[:19]
     return second, f"{second}~"

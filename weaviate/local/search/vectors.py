@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from weaviate.local.storage.partition import Partition
 
 FEW = 4096
-"""Up to this number of values a search takes less than a millisecond without numpy, which is slow to import."""
+"""Up to this many vector components in total, a search takes under a millisecond, so numpy is not imported."""
 
 
 def nearest(
@@ -55,7 +55,10 @@ def nearest(
 
 
 def _multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector) -> list[float]:
-    """Return the negative MaxSim: each vector of the query adds its largest dot product with one of the object."""
+    """Return the distance from `query` to each multi-vector, as the negative MaxSim score.
+
+    MaxSim is the sum, over the query's vectors, of the largest dot product with any vector of the object.
+    """
     # Servers take the dot product whatever the metric is:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/index.go#L442
     if sum(map(len, vectors)) > FEW:
@@ -75,7 +78,7 @@ def nearest_without_numpy(
     within: float | None,
     limit: int,
 ) -> list[tuple[int, float]]:
-    """Do the work of `nearest` in plain Python."""
+    """Return the nearest documents with their distances, as `nearest` does, but in plain Python."""
     pairs = (
         (distance, document)
         for document, distance in zip(column.documents, distances(column, metric, query), strict=True)
@@ -85,7 +88,7 @@ def nearest_without_numpy(
 
 
 def distances(column: VectorColumn, metric: str, query: array[float]) -> Iterable[float]:
-    """Return the distance of every row from a vector."""
+    """Return the distance from `query` to each vector in a column, in the column's order."""
     size = column.dimensions
     rows = (column.values[row * size : (row + 1) * size] for row in range(len(column.documents)))
     if metric == "cosine":
