@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from weaviate.local.search.grouping import value_text
-from weaviate.local.search.hybrid import Results, autocut, fuse
+from weaviate.local.search.hybrid import WeightedResults, autocut, fuse
 
 from .conftest import Exchange, prop, uid
 
-KEYWORDS = Results("keyword,bm25", 0.5, [(5, 3.0), (3, 2.0), (7, 2.0), (1, 0.5)])
-VECTORS = Results("vector,hybridVector", 0.5, [(1, 1.0), (2, 0.5), (5, 0.0)])
+KEYWORDS = WeightedResults("keyword,bm25", 0.5, [(5, 3.0), (3, 2.0), (7, 2.0), (1, 0.5)])
+VECTORS = WeightedResults("vector,hybridVector", 0.5, [(1, 1.0), (2, 0.5), (5, 0.0)])
 
 
 def test_ranks_are_added() -> None:
@@ -32,7 +32,7 @@ def test_scores_are_normalised_and_added() -> None:
 
 
 def test_equal_scores_count_fully() -> None:
-    fused = fuse([Results("keyword,bm25", 1.0, [(2, 0.7), (1, 0.7)])], str, ranked=False)
+    fused = fuse([WeightedResults("keyword,bm25", 1.0, [(2, 0.7), (1, 0.7)])], str, ranked=False)
 
     assert [(each.document, each.score) for each in fused] == [(1, 1.0), (2, 1.0)]
 
@@ -41,7 +41,9 @@ def test_scores_that_are_very_close_count_as_equal() -> None:
     vectors = [(document, 1 - place / 10) for place, document in enumerate((2, 8, 1, 5, 4, 10))]
     keywords = [(3, 0.56), (4, 0.56), (8, 0.42), (10, 0.42), (1, 0.34), (2, 0.34), (5, 0.21)]
 
-    fused = fuse([Results("vector", 0.25, vectors), Results("keyword,bm25", 0.75, keywords)], str, ranked=True)
+    fused = fuse(
+        [WeightedResults("vector", 0.25, vectors), WeightedResults("keyword,bm25", 0.75, keywords)], str, ranked=True
+    )
 
     scores = {each.document: each.score for each in fused}
     assert 0 < scores[1] - scores[10] < 1e-7

@@ -52,7 +52,7 @@ class SearchCall:
         """The key of the search in `arguments`, such as "bm25". Empty for a listing without a search."""
         if self.kind and request["sortBy"]:
             raise Refusal(f"sorting cannot be combined with search: the results of {self.kind} are in its own order")
-        self.modules = ModuleCalls(request)
+        self.modules = ModuleOptions(request)
         if self.modules.generate and request["sortBy"]:
             raise Refusal("sorting cannot be combined with search: a generative search takes no sort")
         self.near = Near(self.kind, self.arguments.get(self.kind, {}))
@@ -187,7 +187,7 @@ class SearchCall:
 # The messages `GenerativeSearch` and `Rerank`, and their parts of a reply.
 
 
-class ModuleCalls:
+class ModuleOptions:
     """The rerank and generative options of a `SearchRequest`. Runs them, and builds their fields of the reply.
 
     Clients for servers before 1.27 use older fields for prompts and generated texts.

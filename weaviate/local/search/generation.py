@@ -12,7 +12,7 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, value_text
 from weaviate.local.modules import require_function
 from weaviate.local.search.grouping import RowGroup, first_row
-from weaviate.local.search.result_rows import Generated, Row
+from weaviate.local.search.result_rows import GeneratorOutput, Row
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[
     grouped: Mapping[str, Any] = argument.get("groupedResult") or {}
     extended: list[ResultT] = []
     for position, result in enumerate(results):
-        texts: dict[str, Generated] = {}
+        texts: dict[str, GeneratorOutput] = {}
         if position == 0 and grouped.get("task") is not None:
             objects = [_property_texts(first_row(each), grouped.get("properties") or ()) for each in results]
             texts["groupedResult"] = _answer(generator, _filled_task(grouped["task"], objects))
@@ -86,20 +86,20 @@ def _filled_task(task: str, objects: Sequence[Mapping[str, str]]) -> str:
     return f"{filled}: {json_text([each for each in objects if each])}"
 
 
-def _single_result(generator: ModuleFunction, prompt: str, texts: Mapping[str, str]) -> Generated:
+def _single_result(generator: ModuleFunction, prompt: str, texts: Mapping[str, str]) -> GeneratorOutput:
     for found in PLACEHOLDER.finditer(prompt):
         name = found[1].strip()
         if not texts.get(name):
-            return Generated(prompt, error=f"the prompt needs the property '{name}', which is missing or empty")
+            return GeneratorOutput(prompt, error=f"the prompt needs the property '{name}', which is missing or empty")
         prompt = prompt.replace(found[0], texts[name])
     return _answer(generator, prompt)
 
 
-def _answer(generator: ModuleFunction, prompt: str) -> Generated:
+def _answer(generator: ModuleFunction, prompt: str) -> GeneratorOutput:
     try:
-        return Generated(prompt, generator.call(_checked_text, prompt))
+        return GeneratorOutput(prompt, generator.call(_checked_text, prompt))
     except Refusal as refusal:
-        return Generated(prompt, error=refusal.message)
+        return GeneratorOutput(prompt, error=refusal.message)
 
 
 def _checked_text(result: object) -> str:

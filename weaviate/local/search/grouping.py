@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-    from weaviate.local.search.result_rows import Generated, Row
+    from weaviate.local.search.result_rows import GeneratorOutput, Row
     from weaviate.local.storage.collection import Collection
 
 
@@ -31,7 +31,7 @@ class RowGroup:
     hits: Sequence[Row]
     by_score: bool = False
     rerank_score: float | None = None
-    generated: Mapping[str, Generated] | None = None
+    generated: Mapping[str, GeneratorOutput] | None = None
 
     @property
     def distances(self) -> list[float]:

@@ -44,8 +44,8 @@ class HybridSearch:
     ) -> list[Fused]:
         """Fuse vector results, as (document, distance), and keyword results, as (document, score), into one ranking."""
         lists = [
-            Results(self.vector_name, self.alpha, [(document, 1 - distance) for document, distance in near]),
-            Results("keyword,bm25", 1 - self.alpha, keywords),
+            WeightedResults(self.vector_name, self.alpha, [(document, 1 - distance) for document, distance in near]),
+            WeightedResults("keyword,bm25", 1 - self.alpha, keywords),
         ]
         return fuse([each for each in lists if each.weight and each.scores], id_of, ranked=self.ranked)
 
@@ -99,7 +99,7 @@ RANK_OFFSET = 60
 
 
 @dataclass(frozen=True, slots=True)
-class Results:
+class WeightedResults:
     """The results of one search: its name in `explainScore`, its weight, and documents with scores, best first."""
 
     name: str
@@ -120,7 +120,7 @@ class Fused:
     parts: list[tuple[str, float, float]] = field(default_factory=list[tuple[str, float, float]])
 
 
-def fuse(lists: Sequence[Results], id_of: Callable[[int], str], *, ranked: bool) -> list[Fused]:
+def fuse(lists: Sequence[WeightedResults], id_of: Callable[[int], str], *, ranked: bool) -> list[Fused]:
     """Fuse result lists by adding up each document's contributions, and return the documents best first.
 
     A list contributes by rank if `ranked` is True, and otherwise by score, scaled between its worst and best score.

@@ -22,7 +22,7 @@ DISTANCES = frozenset({"certainty", "distance"})
 
 
 @dataclass(frozen=True, slots=True)
-class Generated:
+class GeneratorOutput:
     """The result of one generator call: the filled-in prompt, and the generated text or an error message."""
 
     prompt: str
@@ -50,7 +50,7 @@ class Row:
     group_distance: float | None = None
     """The distance that a result of a hybrid search has in a group."""
     rerank_score: float | None = None
-    generated: Mapping[str, Generated] | None = None
+    generated: Mapping[str, GeneratorOutput] | None = None
     """The generated texts, under the keys `singleResult` and `groupedResult`."""
 
     def target(self, type_name: str, id: str) -> Iterator[Row]:
