@@ -1,4 +1,4 @@
-"""`batch.import_objects`: import any number of objects, and account for each."""
+"""Runs `batch.import_objects`: sends rows through a batch engine, and reports the outcome of each row."""
 
 from __future__ import annotations
 
@@ -44,7 +44,11 @@ _READ_SECONDS = 0.005  # a change of threads for each row would take longer than
 
 
 def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
-    """Send all objects with an engine that is used for nothing else."""
+    """Send all rows of an import, stop the engine, and return the result.
+
+    The engine must not be used for anything else. If the import raises, the rows that were already read are sent or
+    counted as failed, and the exception gets the attribute `result`.
+    """
 
     def ask(flow: Flow[None]) -> None:
         engine.connection.run(_outlasting(engine, flow))
@@ -79,6 +83,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
 
 
 def _end_round(engine: ThreadEngine, run: BulkImport) -> None:
+    """Send the cross-references of the rows queued so far, wait for all requests, and count the results."""
     for linked in run.queue.linked_rows():
         engine.wait_for_room()
         run.queue.add_references(linked)
@@ -89,7 +94,7 @@ def _end_round(engine: ThreadEngine, run: BulkImport) -> None:
 
 
 async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
-    """`import_objects` for asyncio. Files are read in a thread."""
+    """Do the same as `import_objects` with asyncio. Files are read in a thread."""
 
     async def ask(flow: Flow[None]) -> None:
         await engine.connection.run(_outlasting(engine, flow))
@@ -124,7 +129,11 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
 
 
 async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
-    """Keep the first `CancelledError`, which gets the `result`. A cancel scope of anyio cancels each later wait too."""
+    """Await a cleanup step. If `error` is already a `CancelledError`, suppress a second cancellation.
+
+    An anyio cancel scope cancels every later await too. The caller must get the first `CancelledError`, because that
+    exception has the attribute `result`.
+    """
     try:
         await step
     except asyncio.CancelledError:
@@ -133,6 +142,7 @@ async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
 
 
 async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
+    """Do the same as `_end_round` with asyncio."""
     remaining = run.queue.linked_rows()
     while linked := await _with_linked_rows(run, lambda: next(remaining, None)):
         await engine.wait_for_room()
@@ -159,7 +169,10 @@ def _is_of_the_source(error: BaseException) -> bool:
 
 
 def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
-    """Take the steps before the first row. `ask` runs those that are requests."""
+    """Prepare an import: open the source, look up the class, survey the columns, and create what the schema lacks.
+
+    `ask` runs a flow, which sends requests to the server.
+    """
     rows.open()
     ask(rows.find_class())
     rows.survey()
@@ -167,7 +180,7 @@ def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
 
 
 async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
-    """`start_rows` for asyncio."""
+    """Do the same as `start_rows` with asyncio. Steps that may block run in a thread."""
     await _call(rows.open, in_thread=_reads_files(rows))
     await ask(rows.find_class())
     await _call(rows.survey, in_thread=_reads_files(rows) or not rows.source.is_stream or bool(rows.request.options))
@@ -175,7 +188,10 @@ async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitabl
 
 
 def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
-    """Yield the objects of all rows, for callers without an engine. Those before an error are yielded before it."""
+    """Yield all rows converted to objects, in parts, for callers that don't use a batch engine.
+
+    `ask` runs a flow, and `size` is the batch size. If reading raises, the parts that are ready are yielded first.
+    """
     try:
         for part in rows.parts(size):
             if rows.feed(part):
@@ -194,7 +210,7 @@ def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | No
 async def read_rows_async(
     rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]], size: int | None
 ) -> AsyncIterator[ReadPart]:
-    """`read_rows` for asyncio."""
+    """Do the same as `read_rows` with asyncio."""
     try:
         async for part in _async_parts(rows, size):
             if rows.feed(part):
@@ -214,6 +230,7 @@ async def read_rows_async(
 
 
 def _reads_files(rows: RowImport) -> bool:
+    """Return True if reading may block on I/O, because the source is a file or an Arrow table, stream or dataset."""
     return rows.is_file or is_arrow(rows.objects)
 
 
@@ -229,7 +246,10 @@ async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
 
 
 async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIterator[Part]:
-    """Yield the parts of an iterable. It stays in this thread, which a cursor of sqlite3 needs."""
+    """Yield the rows of a sync or async iterable in parts.
+
+    The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
+    """
     if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
         groups, is_first = rows.groups(batch_size), True
         try:
@@ -249,7 +269,7 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
 
 
 async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
-    """Yield parts without blocking the event loop. Those that were read before an error are yielded before it."""
+    """Iterate over `parts` in a thread. If the iterator raises, first yield the parts that it had produced."""
     while True:
         some, error = await asyncio.to_thread(_read_some, parts)
         for part in some:
@@ -261,6 +281,7 @@ async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
 
 
 def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
+    """Read parts for about `_READ_SECONDS`. Return them, and the exception if the iterator raised."""
     some: list[T] = []
     end = time.monotonic() + _READ_SECONDS
     try:
@@ -274,7 +295,11 @@ def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
 
 
 class BulkImport:
-    """Joins the rows of an import with an engine, and reports the result. The command line changes how it reports."""
+    """A running import: passes its rows to a batch engine, and reports the result.
+
+    The command line overrides the methods that report. It also passes `on_failure`, which is called with each failed
+    row.
+    """
 
     def __init__(
         self,
@@ -292,17 +317,20 @@ class BulkImport:
         self._started = time.monotonic()
 
     def say(self, note: Note) -> None:
-        """Log what the user must know."""
+        """Log a note as a warning, prefixed with the file or the class of the import."""
         rows = self.rows
         _LOG.warning("%s: %s", rows.objects if rows.is_file else f"Import into {rows.request.class_name}", note)
 
     def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
-        """Show a progress bar."""
+        """Return a context manager that shows a progress bar and yields a function to advance it."""
         title = f"Importing {self.rows.request.class_name}"
         return progress_bar(title, self._total or self.rows.source.count, wanted=self._progress)
 
     def send_ready(self) -> bool:
-        """Queue the rows that are ready, and return True if their round is full. Raises errors of earlier requests."""
+        """Queue the rows that are ready, send full batches, and raise the errors of earlier requests.
+
+        Returns True if the caller should now end the round, which sends the cross-references and counts the results.
+        """
         for read in self.rows.take_ready():
             self.queue.add(read)
         self._engine.send_full()
@@ -311,7 +339,11 @@ class BulkImport:
         return (self.queue.linked >= LINKED_ROWS or self.rows.is_command) and self.queue.is_full
 
     def queue_rest(self, error: BaseException) -> None:
-        """Queue what was read before an error, or count it as failed."""
+        """Queue the remaining rows after `error` has stopped the import.
+
+        Rows that are ready are queued for sending. Rows that still wait for a lookup count as failed. Pending
+        cross-references are queued too, unless more than `2 * LINKED_ROWS` rows have some.
+        """
         self.rows.give_up(f"the import ended with {type(error).__name__}")
         for read in self.rows.take_ready():
             self.queue.add(read)
@@ -320,18 +352,21 @@ class BulkImport:
                 self.queue.add_references(linked)
 
     def raise_errors(self) -> None:
-        """Raise errors of requests, unless a `BatchError` at the end reports their items."""
+        """Raise the errors of failed requests.
+
+        With `raise_on_error`, these errors are dropped instead, because a `BatchError` lists their items at the end.
+        """
         if self._engine.settings.raise_on_error:
             self._engine.drop_request_errors()
         self._engine.raise_errors()
 
     def raise_failures(self) -> None:
-        """Raise `BatchError` for objects that were not stored, if the batch is set to."""
+        """Raise `BatchError` if any object was not stored and `raise_on_error` is set."""
         if self._engine.settings.raise_on_error and self.queue.failed:
             raise BatchError(self.queue.failed)
 
     def report(self) -> ImportResult:
-        """Return the result, and warn of objects that were not stored."""
+        """Return the result of the import. Log notes on skipped and replaced rows, and warn if any row failed."""
         result = self._result()
         for remark in self.rows.tally.remarks():
             self.say(Note(remark))
@@ -346,7 +381,7 @@ class BulkImport:
         return result
 
     def explain(self, error: BaseException) -> None:
-        """Set `error.result`, and add to the error's text how much was not stored."""
+        """Attach the partial result as `error.result`, and add the counts of stored and failed rows to the message."""
         self.queue.end_round()
         tally = self.rows.tally
         tally.read = self.queue.accepted + tally.failed + tally.skipped  # without the row that raised

@@ -1,4 +1,4 @@
-"""Numbers and dates as databases, spreadsheets and people write them."""
+"""Parses numbers and dates in the formats that databases, spreadsheets and people write."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from weaviate._core.arguments import rfc3339
 
 
 LARGEST_INT = 2**53
-"""Servers store whole numbers as floats, which are exact up to here."""
+"""The server stores integers as 64-bit floats, which hold every integer up to this value exactly."""
 
 _LONGEST_KEY = 2**63
 
 _ROUNDED_BY_EXCEL = 10**11
-"""Excel writes whole numbers from here on as 1.23457E+11, without the other digits."""
+"""Excel writes integers of this size and larger as 1.23457E+11, and drops the other digits."""
 
 _SPACES = " '\u2019\u00a0\u202f"
 
@@ -46,20 +46,23 @@ _TWO_MEANINGS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
 class TooLargeError(ValueError):
-    """A whole number would lose digits."""
+    """An integer is too large for the server to store without rounding."""
 
 
 class UnclearNumberError(ValueError):
-    """A number can't be read without its decimal mark."""
+    """A number can't be parsed, because it is unknown whether the decimal mark is a point or a comma."""
 
 
 def is_number(cell: str, decimal: str) -> bool:
-    """Return True for numbers, but not for codes such as 0123 and +31, and long keys."""
+    """Return True if a cell is a number with the decimal mark `decimal`.
+
+    Codes don't count as numbers: 0123, +31, and strings that start with 16 or more digits.
+    """
     return bool(_FORMS[decimal].fullmatch(cell) and _DIGIT.search(cell) and not _CODE.match(cell))
 
 
 def plain_number(cell: str, decimal: str) -> str:
-    """Return a number with a decimal point and nothing between thousands. Raises `ValueError` if it is none."""
+    """Normalize a number to a decimal point and no thousands separators. Raises `ValueError` for other text."""
     text = _UNDERSCORE.sub("", cell.strip())
     if not _FORMS[decimal].fullmatch(text):
         raise ValueError(cell)
@@ -67,6 +70,10 @@ def plain_number(cell: str, decimal: str) -> str:
 
 
 def read_float(cell: str, decimal: str = ".") -> float:
+    """Parse a cell as a finite float, or raise `ValueError`.
+
+    Raises `TooLargeError` for an integer between 2**53 and 2**63 that a float would round.
+    """
     if decimal == "." and _SHORT.fullmatch(cell):
         return float(cell)
     text = plain_number(cell, decimal)
@@ -79,7 +86,11 @@ def read_float(cell: str, decimal: str = ".") -> float:
 
 
 def read_int(cell: str, decimal: str = ".") -> int:
-    """Return an int. Programs such as pandas write `5.0` if other cells of the column are empty."""
+    """Parse a cell as an integer, or raise `ValueError`.
+
+    `5.0` is accepted, because pandas writes integers that way if the column has empty cells. `1.23457E+11` raises,
+    because Excel has dropped digits from it.
+    """
     if _SHORT_INT.fullmatch(cell):
         return int(cell)
     text = plain_number(cell, decimal).lower()
@@ -100,14 +111,21 @@ def exact_int(number: int) -> int:
 
 
 def loses_digits(number: int) -> bool:
-    """Return True if servers would store another number. They write a float of this size as a rounded whole number."""
+    """Return True if the server, which stores integers as floats, would round this integer.
+
+    Above 2**53, an integer is safe if it equals its float, or the shortest decimal form in which the server writes that
+    float. Integers of 2**63 and more always count as rounded.
+    """
     if abs(number) <= LARGEST_INT:
         return False
     return abs(number) >= _LONGEST_KEY or number not in {int(float(number)), int(Decimal(repr(float(number))))}
 
 
 def decimal_mark(cell: str) -> str:
-    """Return "." or "," if a number has this decimal mark, "?" if it can have either, and "" for all other texts."""
+    """Return the decimal mark that a cell uses: "." or ",".
+
+    Returns "?" for an ambiguous number such as 1.200. Returns "" if the cell has no mark or is not a number.
+    """
     text = cell.strip()
     if _TWO_MEANINGS.fullmatch(text):
         return "?"
@@ -122,7 +140,10 @@ _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)"
 _DAY_AND_TIME = re.compile(r"(.*?\d{4}|\d{4}\S*?)(?:[T,]?\s*(\d\d?:\d\d.*))?", re.IGNORECASE)
 _TIME = re.compile(r"(\d\d?)(:\d\d)(:\d\d)?(?:\.(\d+))?\s*([AP]M)?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?", re.IGNORECASE)
 _ISO = re.compile(r"(?:\d{4}-\d\d-\d\d|\d{8}|\d{4}-?W\d\d(?:-?\d)?)(?:[Tt _]\d\d.*)?", re.ASCII)
-"""`fromisoformat` takes more: a Unix time as a day in 1711, and an offset as the time of day."""
+"""The ISO 8601 forms that are passed to `fromisoformat`.
+
+That function accepts too much: it reads a Unix time as a day in 1711, and an offset as the time of day.
+"""
 
 _SHORT_DAY = re.compile(r"(\d\d?)([/.-])(\d\d?)\2(\d{4})", re.ASCII)
 _DAYS = ("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%d %b %Y", "%d %B %Y", "%b %d, %Y", "%B %d, %Y", "%d-%b-%Y")
@@ -130,7 +151,7 @@ _DAYS = ("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%d %b %Y", "%d %B %Y", "%b %d, %Y"
 
 
 def is_instant(text: str) -> bool:
-    """Return True for the form that servers take as a date."""
+    """Return True for a valid RFC 3339 timestamp with a time zone, which is the format of the server's `date` type."""
     if not _INSTANT.fullmatch(text):
         return False
     try:
@@ -141,15 +162,15 @@ def is_instant(text: str) -> bool:
 
 
 def needs_order(text: str) -> bool:
-    """Return True for dates such as 03/04/2024."""
+    """Return True for a date such as 03/04/2024, which can only be parsed if the order of day and month is given."""
     found = _SHORT_DAY.match(text.strip())
     return found is not None and found[2] != "."
 
 
 def read_date(cell: str, order: str | None = None) -> str:
-    """Return a date as servers take it. Without a time zone it is UTC. Raises `ValueError` for other texts.
+    """Convert a date to an RFC 3339 timestamp, or raise `ValueError`. A date without a time zone is taken as UTC.
 
-    `order`: "dmy" or "mdy", for days that are written in digits with the year at the end.
+    `order` is "dmy" or "mdy". It applies to dates such as 03/04/2024.
     """
     if _INSTANT.fullmatch(cell):
         return cell
@@ -163,6 +184,7 @@ def read_date(cell: str, order: str | None = None) -> str:
 
 
 def _read_parts(text: str, order: str | None) -> str:
+    """Convert a date that is not ISO 8601, such as "3 Apr 2024 5:30 PM", to an RFC 3339 timestamp."""
     match = _DAY_AND_TIME.fullmatch(text) if len(text) < 100 else None
     if match is None:
         raise ValueError(text)
@@ -193,4 +215,5 @@ def _read_day(text: str, order: str | None) -> datetime.date:
 
 
 def _with_zone(moment: datetime.datetime) -> str:
+    """Format a datetime as RFC 3339. A naive datetime is taken as UTC."""
     return rfc3339(moment) if moment.tzinfo else f"{moment.isoformat()}+00:00"

@@ -1,4 +1,4 @@
-"""Creates the class and the properties of an import, where auto-schema would get them wrong."""
+"""Creates the class and the properties for an import, in the cases where auto-schema would get them wrong."""
 
 from __future__ import annotations
 
@@ -31,7 +31,12 @@ _NOT_ALLOWED = frozenset({403, 404, 405})
 
 
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
-    """Create what a plan needs, and tell it the class as it is then."""
+    """Create the class and the properties that an import needs, then update the plan with the server's definition.
+
+    Nothing is created if auto-schema can do the job. If auto-schema is off, only what the user asked for is created:
+    detected types, or the class of an export. If the server does not permit the change, `say` gets a note and the
+    import continues.
+    """
     new = plan.new_properties()
     definitions = {name: target.definition for name, target in new.items() if target.definition}
     needed = {name: item for name, item in definitions.items() if plan.needs_definition(name)}
@@ -64,10 +69,11 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
 
 
 def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
-    """Return True if auto-schema is off. Then its owner wants no class or property that comes from data.
+    """Return True if auto-schema is off on the server. An import then must not create a schema from the data either.
 
-    No endpoint tells the setting. A list of two types is never stored: auto-schema refuses it before it creates
-    anything, and without auto-schema the class or the property is missing. A batch says that in both cases.
+    No endpoint reports the setting, so this sends an object that can never be stored: it has a list of mixed types.
+    Auto-schema rejects the list before it creates anything. Without auto-schema, the error says instead that the class
+    or the property is missing. A batch request would report the missing class or property in both cases.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L82-L117
     """
     item: JsonObject = {"class": class_name, "properties": {"autoSchemaCheck": [True, ""]}}
@@ -76,7 +82,7 @@ def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
 
 
 def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:
-    """Return one definition for keys that are spelled in several ways."""
+    """Deduplicate property definitions whose names differ only in case. The first definition wins."""
     found: dict[str, JsonObject] = {}
     for item in properties:
         found.setdefault(item["name"].lower(), item)
@@ -84,7 +90,7 @@ def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:
 
 
 def _vector_settings(plan: ImportPlan) -> JsonObject:
-    """Return the settings for named vectors, which auto-schema does not create."""
+    """Return the class settings for named vectors, which auto-schema does not create, or {} if the import has none."""
     first = {vector: plan.columns[name].first for vector, name in plan.vector_columns().items()}
     if is_mapping(first.get(UNNAMED)):
         first |= first.pop(UNNAMED)
@@ -96,12 +102,16 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
 
 
 def _vector_of_auto_schema() -> Flow[JsonObject]:
-    """Return the settings that auto-schema gives to a vector without a name, so that a class is the same either way."""
+    """Return the class settings that auto-schema would choose for an unnamed vector.
+
+    Servers after 1.39.0 create a named vector `default`. Older servers need no settings.
+    """
     names_it = release_numbers((yield from catalog.read_meta())["version"]) > (1, 39, 0)
     return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}} if names_it else {}
 
 
 def _named_vector(first: Any) -> JsonObject:
+    """Return the settings of a named vector without a vectorizer. Its `first` value shows if it is a multi-vector."""
     if isinstance(first, str):
         is_multi = first.replace(" ", "").startswith("[[")
     elif hasattr(first, "shape"):
@@ -113,7 +123,11 @@ def _named_vector(first: Any) -> JsonObject:
 
 
 def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note], None]) -> Flow[None]:
-    """Create the inferred class, or those of an export that are missing, with the tenant of the import."""
+    """Create the class of an import, and add the import's tenant.
+
+    If the source is an export with a schema, this creates the exported class and the missing classes that it refers to.
+    Otherwise, it creates the class `inferred`.
+    """
 
     def of_server(name: str, text: str) -> None:
         say(Note(f"{name}: the server {text}"))
@@ -136,6 +150,7 @@ def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note]
 
 
 def _add_tenant(class_name: str, tenant: str) -> Flow[None]:
+    """Add a tenant to a class. It is not an error if the tenant exists."""
     try:
         yield from schema_calls.add_tenants(class_name, [(tenant, "HOT")])
     except UnexpectedStatusCodeException as error:

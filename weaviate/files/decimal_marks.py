@@ -1,4 +1,4 @@
-"""Decides what a number with two meanings does, such as 1.200 or 1,200: in every source, also in lists and objects."""
+"""Decides whether numbers use a decimal point or a decimal comma, including ambiguous numbers such as 1.200."""
 
 from __future__ import annotations
 
@@ -16,11 +16,13 @@ if TYPE_CHECKING:
 
 
 class DecimalMarks:
-    """The decimal mark of each column: the one of the user, or the one that its own cells or other columns show.
+    """The decimal mark of each column of an import or an update.
 
-    Without any of these, an import assumes a point where releases did. An update does not, because it overwrites.
+    The user's option `given` comes first, then the column's own cells, then the other columns. If none of these
+    decides, an import assumes a point in the cases where earlier releases did. An update is stricter, because it
+    overwrites stored values.
 
-    `notes`: how numbers were read that the user may mean in the other way. Reading rows adds to them.
+    `notes` has, by column, the notes that say how an ambiguous number was read. Reading rows can add more notes.
     """
 
     def __init__(self, source: Source, given: str | None, *, is_update: bool) -> None:
@@ -31,11 +33,11 @@ class DecimalMarks:
         self.notes: dict[str, Note] = {}
 
     def of(self, name: str) -> str:
-        """Return the mark of a column."""
+        """Return the decimal mark of the column `name`. The default is a point."""
         return self._given or self._marks.get(name, ".")
 
     def decide(self, columns: Sequence[CellSurvey]) -> None:
-        """Find the marks of the columns that have none yet. Raises `FileError` if one is unclear."""
+        """Choose a decimal mark for each numeric column that has none yet. Raises `FileError` if one is ambiguous."""
         if self._given:
             return
         has_points = any("." in column.marks and column.is_number for column in columns)
@@ -54,6 +56,10 @@ class DecimalMarks:
                 self._decide_unclear(column)
 
     def _own_mark(self, column: CellSurvey) -> str | None:
+        """Return the decimal mark that a column's own cells show, or None if they don't decide it.
+
+        Raises `FileError` if a column of a semicolon-separated file has both marks.
+        """
         found = column.marks.keys() - {"?"}
         if len(found) == 2 and self._separator == ";":
             (line, cell), (other_line, other) = column.marks["."], column.marks[","]
@@ -68,6 +74,7 @@ class DecimalMarks:
         return "." if "." in found else "," if found else None
 
     def _decide_unclear(self, column: CellSurvey) -> None:
+        """Choose the mark of a column with an ambiguous number such as 1.200, or raise `FileError` to ask the user."""
         cell, quoted = column.marks["?"][1], column.quoted("?")
         mark = None if len(column.marks) > 1 else self._mark_for(cell, is_int=column.is_int)
         if mark:
@@ -95,9 +102,10 @@ class DecimalMarks:
         return "." if may_be_point or is_alone else None
 
     def _mark_of_other_columns(self, cell: str, *, is_int: bool) -> str | None:
-        """Return the mark that all other numbers have, if the separator or an `int` property confirms it.
+        """Return the decimal mark that the other numeric columns share, or None if it is not reliable.
 
-        Other columns alone don't settle it: 3,4 may be a list, and 1.5 a version.
+        The other columns alone are not enough, because 3,4 may be a list and 1.5 a version. So the separator, the data
+        type or the cell must also support the mark.
         """
         marks = set(self._shown.values())
         if marks == {"."} and (is_int or self._separator != ";"):
@@ -107,7 +115,10 @@ class DecimalMarks:
         return "," if marks == {","} and self._separator != "," and is_confirmed else None
 
     def _note(self, name: str, cell: str, quoted: str, mark: str, *, is_int: bool) -> None:
-        """Say how a number is read, unless an import takes 1.200 for a fraction."""
+        """Add a note that says how an ambiguous number was read.
+
+        The common case gets no note: an import that reads 1.200 as 1.2 for a property that is not an `int`.
+        """
         text = f"{name} is {quoted}, which is read as {read_float(cell, mark):g}"
         if mark not in cell:
             self.notes.setdefault(name, Note(f"{text}. If it is a fraction", "decimal", cell[-4]))
@@ -116,9 +127,9 @@ class DecimalMarks:
             self.notes.setdefault(name, Note(f"{text}. If it is a thousand times that", "decimal", other))
 
     def reader(self, name: str, data_type: str, is_inner: bool) -> Callable[[str], float]:
-        """Return the function that reads the strings of a column as `int` or `number`.
+        """Return a function that parses the strings of the column `name` as `int` or `number`.
 
-        `is_inner`: the strings are in lists or objects, which no survey looks at.
+        `is_inner` is True for strings inside lists or objects. The survey of columns does not look at these strings.
         """
         read = read_int if data_type == "int" else read_float
         mark = self._given or self._marks.get(name)
@@ -138,6 +149,7 @@ class DecimalMarks:
         return "."
 
     def _mark_of_inner(self, name: str, cell: str, is_int: bool) -> str:
+        """Return the decimal mark for a string inside a list or an object, or raise `UnclearNumberError`."""
         shown = decimal_mark(cell)
         if self._given:
             return "." if shown == "." else self._given  # lists in the cells of any file are JSON
@@ -149,7 +161,10 @@ class DecimalMarks:
 
 
 def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
-    """Raise `FileError` for a column such as 1,99 and 2,49 if no number of the file has a point."""
+    """Raise `FileError` if a column such as 1,99 and 2,49 can hold either numbers or lists.
+
+    Does not raise if a number in any column has a point, which shows that the commas are not decimal marks.
+    """
     cells = (cell for other in columns if other.is_number for _, cell in other.marks.values())
     if column.has_mostly_commas and not any("." in cell for cell in cells):
         raise FileError(

@@ -1,4 +1,4 @@
-"""Reads CSV files with any separator."""
+"""Reads CSV files, and detects their separator, header and quoting."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 _SEPARATORS = ",;\t|"
 _SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 _DAY_OR_LABEL = re.compile(r"\d+[./-]\d+[./-]\d+|: \S")
-"""What titles have and names of columns don't."""
+"""Matches a date or a label such as "Report: sales". These occur in title lines, but not in column names."""
 
 _EVEN = 0.75
 """The share of lines that have the same width in a table. Others may be a footer, or broken."""
@@ -40,7 +40,7 @@ _SAMPLED_CHARACTERS = 2**22
 
 
 class Layout(NamedTuple):
-    """How a CSV file is read: `skipped` lines, then a header, then the rows."""
+    """The format of a CSV file: `skipped` lines to ignore, then a header, then the rows."""
 
     skipped: int
     separator: str
@@ -54,7 +54,10 @@ class Layout(NamedTuple):
 
 
 def find_layout(text: InputText, options: FileOptions, properties: Collection[str]) -> Layout:
-    """Look at the first lines of a file. `properties`: those of the class, which tell a header from a title."""
+    """Detect the separator and the header of a CSV file from its first lines, unless the options give them.
+
+    `properties` are the property names of the class. They help to distinguish a header from a title line.
+    """
     separator, skip_lines, columns = options.get("separator"), options.get("skip_lines"), options.get("columns")
     if separator is not None and (len(separator) != 1 or separator in '"\r\n'):
         raise FileError(f"the separator must be one character, {separator!r} was given. Example", "separator", ";")
@@ -85,6 +88,7 @@ def find_layout(text: InputText, options: FileOptions, properties: Collection[st
 
 
 def _sample(text: InputText, skipped: int) -> list[str]:
+    """Return the first lines after the `skipped` lines, up to a limit on lines and characters."""
     lines: list[str] = []
     for line in islice(text, skipped, skipped + _SAMPLED_LINES):
         lines.append(line)
@@ -94,9 +98,10 @@ def _sample(text: InputText, skipped: int) -> list[str]:
 
 
 def _has_one_column(lines: list[str], separator: str, properties: Collection[str], *, is_given: bool) -> bool:
-    """Return True if a first line of one cell is the header, although later lines have a separator.
+    """Return True if the file has a single column, although some lines below the first contain the separator.
 
-    Raises `FileError` if it can as well be a title.
+    A first line with one cell is either the header of the only column, or a title above a wider table. Raises
+    `FileError` if both are plausible. `is_given` is True if the user has said which line is the header.
     """
     rows = [row for row in _sampled_rows(lines, separator) if any(row[1])]
     wide = [row for row in rows if len(row[1]) > 1]
@@ -127,7 +132,10 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
 
 
 def _is_regular_table(wide: Sequence[Line], lines: int) -> bool:
-    """Return True if nearly all lines have the same width, and the first has names that no cell below them repeats."""
+    """Return True if the rows with several cells clearly form a table with a header.
+
+    Nearly all of the `lines` lines must have the same width, and no name in the first row may recur in its column.
+    """
     names = wide[0][1]
     even = [cells for _, cells in wide if len(cells) == len(names)]
     if len(even) < _REGULAR * lines or len(even) * (len(names) - 1) < _SURE_SEPARATORS or names[1].startswith(" "):
@@ -136,7 +144,11 @@ def _is_regular_table(wide: Sequence[Line], lines: int) -> bool:
 
 
 def _is_title(text: str, between: Sequence[str], table: Sequence[Line]) -> bool:
-    """Return True for a comment, a line above an empty one, and a line above a name with numbers below it."""
+    """Return True if the line `text` is a title above `table`, and not a header.
+
+    It is a title if it starts with #, if a line in `between` is blank, or if the table has a header of its own: a
+    column with a name and only numbers below it.
+    """
     if text.startswith("#") or any(not line.strip() for line in between):
         return True
     names = table[0][1]
@@ -148,9 +160,10 @@ def _is_title(text: str, between: Sequence[str], table: Sequence[Line]) -> bool:
 
 
 def settle_quoting(text: InputText, layout: Layout) -> Layout:
-    """Find out if quotes in a file with tabs are characters: each line is a whole row, and as CSV some are broken.
+    """Return the layout of a tab-separated file, with quoting turned off if its quotes are ordinary characters.
 
-    Raises `FileError` if both readings are possible and give other rows.
+    That is the case if every line has all its cells, and CSV quoting fails on some line. Raises `FileError` if the file
+    is valid both with and without quoting, but has different rows.
     """
     tabs = len(layout.header.names) - 1
     opened = broken = 0
@@ -190,7 +203,11 @@ def _separator(lines: list[str]) -> str:
 
 
 def _evenness(rows: list[Line], is_first: bool) -> tuple[int, bool, int]:
-    """Return the number of rows with the most common width, if that is more than one cell."""
+    """Return a sort key that rates a separator by the rows that it produces. Higher is better.
+
+    The key is the number of rows with the most common width above 1, then `is_first`, then that width. `is_first` is
+    True for the most frequent separator of the first line.
+    """
     widths = [len(cells) for _, cells in rows if len(cells) > 1]
     common = max(set(widths), key=lambda width: (widths.count(width), width), default=0)
     return widths.count(common), is_first, common
@@ -198,7 +215,7 @@ def _evenness(rows: list[Line], is_first: bool) -> tuple[int, bool, int]:
 
 @cache
 def _csv() -> Any:
-    """Return a separate instance of the module behind `csv`, whose `field_size_limit` is one for the whole program."""
+    """Load a private copy of the `_csv` module, so that a higher `field_size_limit` does not affect other code."""
     spec: Any = find_spec("_csv")
     module: Any = module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -214,7 +231,7 @@ def _reader(
 
 
 def _sampled_rows(lines: list[str], separator: str, *, has_quotes: bool = True) -> list[Line]:
-    """Return the rows of a few lines. The last one may be cut."""
+    """Parse sampled lines into line numbers and cells. A full sample loses its last row, which may be incomplete."""
     reader = _reader(lines, separator, has_quotes=has_quotes)
     rows: list[Line] = []
     line = 1
@@ -227,7 +244,10 @@ def _sampled_rows(lines: list[str], separator: str, *, has_quotes: bool = True) 
 
 
 def delimited_rows(lines: Iterable[str], layout: Layout) -> Iterator[tuple[int, list[str] | RecordError]]:
-    """Yield the cells below the header with the number of their line, or why there are none. Skips empty lines."""
+    """Yield the line number and the cells of each row below the header. Skips empty lines.
+
+    A malformed row has a `RecordError` in place of its cells.
+    """
     text = iter(lines)
     for _ in islice(text, layout.skipped):
         pass

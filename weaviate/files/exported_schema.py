@@ -1,4 +1,7 @@
-"""The class definitions that travel with an export: in the metadata of Parquet, or in a file beside other formats."""
+"""Reads and writes the class definitions that come with an export.
+
+Parquet files have the definitions in their metadata. Other formats have them in a separate `.schema.json` file.
+"""
 
 from __future__ import annotations
 
@@ -30,22 +33,26 @@ _BLOB_HASH = re.compile("[0-9a-f]{64}")
 
 
 def schema_path(path: str) -> Path:
-    """Return the place of the definitions beside a file. It stays right if the file is packed with gzip."""
+    """Return the path of the schema file for a data file. `a.csv` and `a.csv.gz` both give `a.csv.schema.json`."""
     return Path(f"{path.removesuffix('.gz')}.schema.json")
 
 
 def encode_classes(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> bytes:
-    """Return a class and all that it refers to, in the form that `schema.create` takes."""
+    """Serialize a class and all classes that it refers to, as JSON for `schema.create`.
+
+    `find` looks up a class definition by name.
+    """
     return orjson.dumps({"classes": list(map(creatable, _with_referred(definition, find)))}, None, orjson.OPT_INDENT_2)
 
 
 def needed_classes(classes: Sequence[JsonObject], class_name: str) -> list[JsonObject]:
-    """Return the class with this name, or else the first, and all that it refers to."""
+    """Return the class `class_name`, or the first class if none has that name, followed by all classes it refers to."""
     by_name = {item["class"]: item for item in classes}
     return _with_referred(by_name.get(class_name, classes[0]), by_name.get)
 
 
 def _with_referred(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> list[JsonObject]:
+    """Return a class, followed by the classes that it refers to directly or indirectly."""
     classes, names = [definition], {definition["class"]}
     for item in classes:
         targets = referred_classes(item) - names
@@ -55,7 +62,10 @@ def _with_referred(definition: JsonObject, find: Callable[[str], JsonObject | No
 
 
 def read_classes(content: bytes, place: str) -> list[JsonObject]:
-    """Return the classes of a schema, or the one class that is given in its place."""
+    """Parse JSON that holds a schema or a single class, and return the class definitions.
+
+    Raises `FileError` for other content. `place` names the file in the message.
+    """
     try:
         found: Any = orjson.loads(content.decode("utf-8-sig"))
         classes: Any = found.get("classes", [found])
@@ -71,9 +81,10 @@ def _is_class(item: Any) -> bool:
 
 
 def for_columns(classes: Sequence[JsonObject], fitting: Collection[str], *, has_uuids: bool) -> list[JsonObject]:
-    """Return the classes of an export that was edited, with only the properties that still fit their columns.
+    """Return the classes of an export whose table may have been edited.
 
-    A table without the uuids and without some properties is other data, which gets no vectorizer or other settings.
+    The first class keeps only the properties named in `fitting`. A table that has lost both its uuids and some
+    properties counts as different data. Its class gets no vectorizer and no other settings.
     """
     known = properties_by_name(classes[0])
     kept = [item for name, item in known.items() if name in fitting]
@@ -87,7 +98,7 @@ def for_columns(classes: Sequence[JsonObject], fitting: Collection[str], *, has_
 def adapted(
     classes: Sequence[JsonObject], class_name: str, tenant: str | None, renamed: Mapping[str, str]
 ) -> list[JsonObject]:
-    """Return the classes of an export for an import that may have another class name, tenant or property names."""
+    """Return the classes of an export, adapted to the class name, tenant and renamed properties of an import."""
     exported = classes[0]["class"]
     found: list[JsonObject] = []
     for item in [classes[0], *(other for other in classes[1:] if other["class"] != class_name)]:
@@ -109,11 +120,14 @@ def adapted(
 
 
 def without_hash(value: str) -> str | None:
-    """Return None for the hash that an export has in place of a blob. A server would store the hash of the hash."""
+    """Return a blob value unchanged, or None if it is the hash that an export has in place of the blob.
+
+    Importing the hash would make the server store the hash of the hash.
+    """
     return None if _BLOB_HASH.fullmatch(value) else value
 
 
 def retargeted(references: list[Any], exported: str, class_name: str) -> list[Any]:
-    """Return references within an exported class as references within the class that it is imported into."""
+    """Rewrite the beacons that point to the class `exported`, so that they point to the class `class_name`."""
     old, new = f"/{exported}/", f"/{class_name}/"
     return [{"beacon": item["beacon"].replace(old, new)} if is_object(item) else item for item in references]

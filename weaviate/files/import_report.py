@@ -1,4 +1,4 @@
-"""The report of an import: notes about the file, and the outcome of each row."""
+"""The notes, errors and row counts that an import reports."""
 
 from __future__ import annotations
 
@@ -24,7 +24,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Note:
-    """A sentence and an option. `str()` names the argument of Python, `for_shell` the option of the command."""
+    """A message for the user, which can suggest a value for an option.
+
+    `str()` shows the option as a Python argument, and `for_shell` shows it as a command-line flag.
+    """
 
     text: str
     option: str = ""
@@ -34,7 +37,7 @@ class Note:
         return printable(f"{self.text}: {self.option}={self.value!r}" if self.option else self.text)
 
     def for_shell(self) -> str:
-        """Return the note for people at a terminal."""
+        """Return the message with its option written as a command-line flag, such as `--skip-lines 1`."""
         if not self.option:
             return self.text
         flag = f"--{'no-' if self.value is False else ''}{self.option.replace('_', '-')}"
@@ -52,7 +55,7 @@ def _as_text(value: object) -> str:
 
 
 class FileError(ValueError):
-    """A file as a whole can't be read as it is. Nothing was imported."""
+    """A problem with a file as a whole, as opposed to one row. `note` has the message and the suggested option."""
 
     def __init__(self, text: str, option: str = "", value: Any = True) -> None:
         self.note = Note(text, option, value)
@@ -60,7 +63,7 @@ class FileError(ValueError):
 
 
 class RecordError(ValueError):
-    """A record of a file is no row. `content` is what it has instead, as JSON."""
+    """A record of a file can't be read as a row. `content` is what the record contains, as a JSON value."""
 
     def __init__(self, message: str, content: Any) -> None:
         super().__init__(message)
@@ -71,7 +74,7 @@ class RecordError(ValueError):
 
 
 LISTED_SKIPS = 1000
-"""The number of skipped rows that are listed. All are counted."""
+"""The maximum number of skipped rows that a result lists. The count includes all skipped rows."""
 
 _SAMPLED_KEYS = 100
 _HASH = Struct("q")
@@ -82,19 +85,19 @@ class UuidCounter(Protocol):
     """Counts how many rows have each uuid."""
 
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
-        """Change the count of each uuid, and return the counts before that."""
+        """Add `step` to the count of each uuid, and return the previous counts. A step of 0 only reads them."""
         ...
 
 
 class CompactCounter:
-    """A `UuidCounter` that keeps 80 bits of hashes and a count for each uuid. A dict takes seven times the memory."""
+    """A `UuidCounter` that stores an 80-bit hash in place of each uuid. A dict would take seven times the memory."""
 
     @cached_property
     def _buckets(self) -> list[bytes]:
         return [b""] * 2**16
 
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
-        """Change the count of each uuid, and return the counts before that."""
+        """Add `step` to the count of each uuid, and return the previous counts. A step of 0 only reads them."""
         counts: list[int] = []
         buckets, pack = self._buckets, _HASH.pack
         for uuid in uuids:
@@ -110,23 +113,24 @@ class CompactCounter:
 
 
 class RepeatedKeys:
-    """Finds the first keys that several rows have."""
+    """Collects duplicate values of a key column in `found`, up to `_SAMPLED_KEYS` of them."""
 
     def __init__(self) -> None:
         self.found: dict[str, None] = {}
         self._counter = CompactCounter()
 
     def add(self, values: Iterable[object]) -> None:
-        """Look at some values of the key column."""
+        """Count more values of the key column, and record the duplicates. Blank values are ignored."""
         keys = [key for value in values if value is not None and (key := str(value).strip())]
         repeated = compress(keys, self._counter.add(keys))
         self.found |= dict.fromkeys(islice(repeated, _SAMPLED_KEYS - len(self.found)))
 
 
 class ReplacedRows:
-    """Counts the rows that repeat a uuid. Comparing hashes at the end takes a fifth of the time of a `UuidCounter`.
+    """Counts the rows that are overwritten by a later row with the same uuid.
 
-    `shared`: the counter of several imports, which is asked instead.
+    It collects hashes and compares them at the end, which takes a fifth of the time of a `UuidCounter`. If several
+    imports work on the same data, it uses their `shared` counter instead.
     """
 
     def __init__(self, shared: UuidCounter | None) -> None:
@@ -136,7 +140,7 @@ class ReplacedRows:
         self._failed: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
 
     def add(self, uuids: Iterable[str], step: Literal[1, -1] = 1) -> None:
-        """Count rows, or with -1 take back those that failed. Rows without a uuid are left out."""
+        """Record the uuids of rows. A `step` of -1 takes back rows that failed. Empty uuids are ignored."""
         if self._counter:
             counts = self._counter.add(list(filter(None, uuids)), step)
             self._counted += step * sum(max(count, count + step) > 1 for count in counts)
@@ -157,7 +161,11 @@ class ReplacedRows:
 
 @dataclass(slots=True)
 class Tally:
-    """The counts of an import. `renumbered`: the rows that got a uuid of their own because their `id` repeats."""
+    """The row counts of an import.
+
+    `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
+    the rows that got a random uuid because their key is blank.
+    """
 
     read: int = 0
     failed: int = 0
@@ -169,7 +177,7 @@ class Tally:
     rows_without_key: list[int] = field(default_factory=list[int])
 
     def lack_keys(self, rows: Sequence[int]) -> None:
-        """Count the rows with these indexes, which got a random uuid in place of a blank key."""
+        """Record the indexes of rows that got a random uuid because their key is blank."""
         self.without_key += len(rows)
         self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
 
@@ -180,7 +188,7 @@ class Tally:
         self.skipped_rows += rows[: LISTED_SKIPS - len(self.skipped_rows)]
 
     def remarks(self) -> list[str]:
-        """Return a sentence for each way in which rows did not become the objects that users may expect."""
+        """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""
         lines: dict[str, list[str]] = {}
         for line, reason in self.skipped_rows:
             lines.setdefault(reason, []).append(str(line))

@@ -25,7 +25,7 @@ Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
 STANDARD_INPUT = "-"
 
 LONGEST_LINE = 2**27
-"""The most characters of a line, a cell of a CSV file or an item of a JSON list."""
+"""The maximum number of characters in a line, a CSV cell or an item of a JSON list."""
 
 _MOST_SPACES = 2**20
 _SURVEYED_LINES = 1000
@@ -46,20 +46,20 @@ _UNDECODED = re.compile("[\udc80-\udcff]")
 
 
 class InputFile:
-    """A file that is read twice: first for a survey, then for its rows."""
+    """A file that is read twice: first to survey its columns, then to import its rows."""
 
     is_cut = False
-    """True if the survey sees only the start."""
+    """True if the survey sees only the start of the input."""
 
     def __init__(self, path: str) -> None:
         self._path = path
 
     def survey(self) -> Bytes:
-        """Open what is looked at in advance."""
+        """Open the input for the survey, which is the pass before the import."""
         return self.open()
 
     def open(self) -> Bytes:
-        """Open the file. Files that gzip has packed are unpacked."""
+        """Open the file, and decompress it if it is gzipped. Raises `FileError` for a ZIP archive."""
         with Path(self._path).open("rb") as file:
             start = file.read(4)
         if start == _ZIP:
@@ -70,14 +70,17 @@ class InputFile:
 
 
 def open_input(path: str) -> InputFile:
-    """Return a file or standard input."""
+    """Return the `InputFile` for a path. The path "-" means standard input."""
     if path != STANDARD_INPUT:
         return InputFile(path)
     return _RedirectedInput() if stat.S_ISREG(os.fstat(sys.stdin.fileno()).st_mode) else _PipedInput()
 
 
 class _RedirectedInput(InputFile):
-    """Standard input that is a file, as after `< FILE`. A script may have read its first lines already."""
+    """Standard input that is redirected from a file, as with `< FILE`.
+
+    Each pass starts at the initial offset, because a script may have consumed the first lines.
+    """
 
     def __init__(self) -> None:
         super().__init__(STANDARD_INPUT)
@@ -90,9 +93,10 @@ class _RedirectedInput(InputFile):
 
 
 class _PipedInput(InputFile):
-    """Standard input that is read once. The survey sees the first 1,000 lines, or what arrives in a second.
+    """Standard input from a pipe, which can be read only once.
 
-    A thread reads, because nothing else can wait for a pipe with a time limit on all systems.
+    The survey sees about the first 1,000 lines, or the lines that arrive within a second. A thread reads the pipe,
+    because that is the only portable way to wait for a pipe with a timeout.
     """
 
     is_cut = True
@@ -108,7 +112,7 @@ class _PipedInput(InputFile):
         self._chunks.put(b"")
 
     def survey(self) -> Bytes:
-        """Return the first lines."""
+        """Return a stream of the first lines, without consuming them. Raises `FileError` for gzipped input."""
         start = self._start
         if start.startswith(_GZIP):
             raise FileError("standard input is packed: use gunzip -c FILE | weaviate import -")
@@ -116,12 +120,12 @@ class _PipedInput(InputFile):
         return io.BufferedReader(cast("io.RawIOBase", io.BytesIO(start[: whole or None])))
 
     def open(self) -> Bytes:
-        """Return all of standard input."""
+        """Return a stream of all of standard input, including the lines that the survey saw."""
         return io.BufferedReader(_Chunks(self._start, self._chunks, is_complete=not self.is_cut))
 
     @cached_property
     def _start(self) -> bytes:
-        """Wait for the first lines, and for the very first one without a limit."""
+        """Read and cache the first lines for the survey. The timeout does not apply until one line is complete."""
         found, lines, end = bytearray(), 0, 0.0
         while lines < _SURVEYED_LINES and len(found) <= LONGEST_LINE:
             try:
@@ -168,9 +172,10 @@ def _without_mark(start: bytes) -> str:
 
 
 class InputText:
-    """The text of a file. Bytes that are not of its encoding become surrogates, or raise `FileError` if `is_strict`.
+    """Decodes a file, and counts the lines and characters that were read.
 
-    A byte-order mark tells the encoding. Without one it is `encoding`, or UTF-8.
+    A byte-order mark decides the encoding. Without a mark, it is `encoding`, or else UTF-8 or UTF-16 as the first bytes
+    suggest. Invalid bytes raise `FileError` if `is_strict` is set, and become surrogates otherwise.
     """
 
     def __init__(self, file: Bytes, encoding: str | None, *, is_strict: bool) -> None:
@@ -227,13 +232,14 @@ class InputText:
         return part
 
     def first_character(self) -> str:
-        """Read up to the first character that is no space, and return it. It is empty if there is none."""
+        """Consume and return the first character that is not whitespace. Returns "" at the end of the file."""
         for _ in range(_MOST_SPACES):
             if not (character := self.read(1)).isspace():
                 return character
         raise FileError(f"the file starts with more than {_MOST_SPACES:,} spaces, up to line {self.line + 1}")
 
     def _check(self, part: str) -> None:
+        """Raise `FileError` if the text contains bytes that could not be decoded."""
         if found := _UNDECODED.search(part):
             raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()))
 

@@ -1,4 +1,4 @@
-"""Reads JSON lines, JSON lists of objects, and lists under a key."""
+"""Reads rows from JSON lines, from JSON lists of objects, and from lists nested under a key."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ WHOLE = "."
 """The value of `rows_key` for a file whose outermost objects are the rows."""
 
 _READ_AT_ONCE = 2**20
-"""The number of characters of a list that are read together. Longer items are read in larger parts."""
+"""The number of characters that are read into the buffer at a time. The buffer grows for longer items."""
 
 _NEAR_THE_END = 16
-"""An error in the last characters may be an item that continues."""
+"""A parse error within this many characters of the buffer's end may only mean that the item is incomplete."""
 
 _NEXT = re.compile(r"[^\s,;\ufeff]")
 _CONTINUES = re.compile(r"\{(.*[{\[,])?\s*")
@@ -38,7 +38,11 @@ _ENVELOPES = frozenset({"data", "hits", "items", "objects", "records", "results"
 
 
 def json_records(text: InputText, rows_key: str | None, *, is_cut: bool) -> Records:
-    """Yield each object with the number of its line, or why there is none. `is_cut`: the text may end anywhere."""
+    """Yield the line number and the object of each row. An invalid row has a `RecordError` in place of its object.
+
+    `rows_key` is the dotted path to the list of rows. `is_cut` is True if the text is only the start of the input, so
+    that an incomplete last value is not an error.
+    """
     path = rows_key.split(".") if rows_key and rows_key != WHOLE else []
     start = text.first_character()
     first = start if path or start == "[" else start + next(text, "")
@@ -64,7 +68,7 @@ class _EndOfTextError(FileError):
 
 
 class _Cursor:
-    """A place in a JSON text. Memory does not grow with the number of items of the lists that it enters."""
+    """A streaming parser for JSON text. It decodes list items one at a time, so memory does not grow with the list."""
 
     def __init__(self, text: InputText, start: str) -> None:
         self._text, self._buffer, self._at = text, start, 0
@@ -72,11 +76,12 @@ class _Cursor:
         self._decoder = json.JSONDecoder(parse_constant=_constant)
 
     def documents(self, path: Sequence[str]) -> Records:
-        """Yield the rows of all values that follow each other."""
+        """Yield the rows under the keys `path` in each top-level JSON value of the text."""
         while self._peek():
             yield from self._rows(path)
 
     def _rows(self, path: Sequence[str]) -> Records:
+        """Yield the rows of the next value, which is a list or a single object, following the keys in `path`."""
         if self._peek() == "[":
             self._at += 1
             while self._peek() != "]":
@@ -112,7 +117,10 @@ class _Cursor:
         self._at += 1
 
     def _peek(self) -> str:
-        """Go to the next character that is no space, comma or semicolon, and return it. It is empty at the end."""
+        """Skip whitespace, commas and semicolons, and return the next character without consuming it.
+
+        Returns "" at the end of the text.
+        """
         while True:
             found = _NEXT.search(self._buffer, self._at)
             end = found.start() if found else len(self._buffer)
@@ -122,6 +130,7 @@ class _Cursor:
                 return found[0] if found else ""
 
     def _read_more(self) -> bool:
+        """Append more text to the buffer. Return False at the end of the text."""
         left = len(self._buffer) - self._at
         if left > LONGEST_LINE:
             raise FileError(f"the JSON that starts in line {self._line} has more than {LONGEST_LINE:,} characters")
@@ -130,6 +139,7 @@ class _Cursor:
         return bool(more)
 
     def _value(self) -> Any:
+        """Decode and consume the next JSON value, reading more text if the value is incomplete."""
         while True:
             try:
                 item, end = self._decoder.raw_decode(self._buffer, self._at)
@@ -148,12 +158,14 @@ class _Cursor:
 
 
 def _may_continue(error: Exception, buffer: str) -> bool:
+    """Return True if a parse error may only mean that the buffer ends in the middle of a value."""
     if not isinstance(error, json.JSONDecodeError):
         return False
     return error.pos >= len(buffer) - _NEAR_THE_END or error.msg.startswith("Unterminated string")
 
 
 def _read_line(line: str) -> Any:
+    """Parse a JSON line. Returns a `RecordError` if it is invalid."""
     try:
         item = _parse(line)
         return _parse(item) if isinstance(item, str) else item  # a line that was no JSON, in a list of failed objects
@@ -162,7 +174,11 @@ def _read_line(line: str) -> Any:
 
 
 def _parse(line: str) -> Any:
-    """Parse a line. orjson refuses NaN, which Python writes, and turns integers beyond 64 bits into floats."""
+    """Parse a line with orjson, and fall back to the `json` module where orjson is not enough.
+
+    orjson rejects NaN, which Python writes, and turns integers beyond 64 bits into floats. MongoDB's Extended JSON
+    needs the fallback too.
+    """
     try:
         item = orjson.loads(line)
     except ValueError as error:
@@ -176,7 +192,10 @@ def _parse(line: str) -> Any:
 
 
 def _has_huge_float(item: Any) -> bool:
-    """Return True if a number may have been an integer beyond 64 bits. Lists of fractions, as vectors, have none."""
+    """Return True if a value contains a float that may have been an integer beyond 64 bits before parsing.
+
+    Lists that start with a fraction, such as vectors, are not searched.
+    """
     kind = item.__class__
     if kind is not dict and (kind is not list or (item and item[0].__class__ is float and not item[0].is_integer())):
         return False
@@ -188,6 +207,7 @@ def _has_huge_float(item: Any) -> bool:
 
 
 def _parse_slowly(text: str) -> Any:
+    """Parse JSON with the `json` module. NaN becomes None, and MongoDB's Extended JSON becomes plain values."""
     return json.loads(text, parse_constant=_constant, object_hook=_from_mongodb)
 
 
@@ -196,7 +216,10 @@ def _constant(name: str) -> float | None:
 
 
 def _from_mongodb(item: JsonObject) -> Any:
-    """Return the value of a type of MongoDB's Extended JSON, such as {"$oid": ...}. No property has such a name."""
+    """Unwrap a value in MongoDB's Extended JSON, such as {"$oid": ...}. Other objects are returned unchanged.
+
+    This is safe because no property name can start with $.
+    """
     if len(item) != 1:
         return item
     ((name, value),) = item.items()
@@ -219,7 +242,11 @@ def _as_object(item: Any) -> JsonObject | RecordError:
 
 
 def check_single_object(item: JsonObject) -> list[Note]:
-    """Raise `FileError` if the only object of a file rather holds the rows, and return a note if it may."""
+    """Check whether the only object of a file is really a wrapper around the rows, such as {"data": [...]}.
+
+    Raises `FileError` if it looks like a wrapper, or like a table stored by column. Returns a note if it may be either
+    a wrapper or a row, and no notes if it is a row.
+    """
     has_strings = any(isinstance(value, str) for value in item.values())
     sizes = [len(value) for value in item.values() if is_list(value) or _is_numbered(value)]
     is_by_column = len(set(sizes)) < len(sizes) or (bool(item) and all(map(_is_numbered, item.values())))
@@ -245,10 +272,12 @@ def check_single_object(item: JsonObject) -> list[Note]:
 
 
 def _is_numbered(value: Any) -> bool:
+    """Return True for an object whose keys are all row numbers, which is how pandas writes a column."""
     return is_object(value) and bool(value) and all(map(str.isdigit, value))
 
 
 def _path_of_rows(item: JsonObject, depth: int) -> list[str]:
+    """Return the keys that lead to the first list of objects, at most `depth` objects deep, or [] if there is none."""
     for name, value in item.items():
         if is_list(value) and value and is_object(value[0]) and "beacon" not in value[0]:
             return [name]

@@ -1,7 +1,12 @@
-"""Patches objects so that a vectorizer embeds exactly those whose text changes.
+"""Patches objects so that the vectorizer runs again only if the source text of a vector changes.
 
-A server decides that by comparing texts, and gets three cases wrong. With tenants, it finds no old object and always
-embeds. It may compare texts that a named vector is not made of. And it compares before it removes what is null:
+The server decides this by comparing the old and the new texts, and has three bugs:
+
+* With tenants, it does not find the old object, and always computes a new vector.
+* It may compare texts that are not a source of the named vector.
+* It compares before it removes the properties that are set to null, so a removed text stays in the vector.
+
+The workaround is to send the stored vectors with the patch, and to empty a text before removing it.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 """
 
@@ -38,11 +43,15 @@ _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
 
 
 class ReadRefusedError(Exception):
-    """An object was not patched, because the client may not read it. Call `stop_reading`, and try again."""
+    """An object was not patched, because the client lacks the permission to read it. Call `stop_reading`, and retry."""
 
 
 class KeptVectors:
-    """The vectors that the vectorizers of a class compute, and their sources. `definition` is None if it is hidden."""
+    """Patches the objects of a class, and keeps each computed vector unless its source properties change.
+
+    `definition` is None if the client may not read the class. `computed` has the settings of each vector that a
+    vectorizer computes, by name.
+    """
 
     def __init__(self, class_name: str, definition: JsonObject | None) -> None:
         self._name, self._definition = class_name, definition or {}
@@ -53,7 +62,7 @@ class KeptVectors:
         self._warned: set[str] = set()
 
     def stop_reading(self) -> None:
-        """Warn, and leave it to the server which objects it embeds."""
+        """Stop reading objects before patching them, and warn that the server alone now decides when to vectorize."""
         self._warn(
             f"Without the permissions to read the class {self._name} and its objects, its vectorizer may embed "
             "unchanged texts again, replace your own vectors, and keep a removed text in the vector."
@@ -61,7 +70,7 @@ class KeptVectors:
         self._can_read = False
 
     def warn(self, body: JsonObject) -> None:
-        """Warn once of each way in which a patch can't leave the right vectors."""
+        """Warn if the patch `body` may leave a wrong vector despite the workarounds. Each warning is issued once."""
         values: JsonObject = body["properties"]
         if not self._definition and ("tenant" in body or any(value is None for value in values.values())):
             self.stop_reading()
@@ -83,7 +92,12 @@ class KeptVectors:
     def patch(
         self, body: JsonObject, references: Mapping[str, list[JsonObject]], level: str | None, typed: object = None
     ) -> Flow[None]:
-        """Patch an object. Where the server would err, send its stored vectors along, and empty a text first."""
+        """Patch an object, with workarounds in the cases where the server would vectorize wrongly.
+
+        In these cases the object is read first, and the vectors that must not change are sent with the patch. Removing
+        a source text takes two patches: the first empties the text, and the second sets it to null. `level` is the
+        consistency level. Raises `ReadRefusedError` if the first read returns 403.
+        """
         try:
             stored = (yield from _read(body, level)) if self._can_read and self._misleads_server(body) else None
         except UnexpectedStatusCodeException as error:
@@ -108,7 +122,7 @@ class KeptVectors:
             yield from update_object(rest | vectors, {}, level, typed)
 
     def changes_source(self, values: JsonObject, stored: JsonObject) -> bool:
-        """Return True if a computed vector of a stored object is made of something that these values change."""
+        """Return True if writing `values` to the object `stored` changes a source property of a computed vector."""
         changed = self._changed(values, stored)
         return any(self._is_source(name, values[name], vector) for name in changed for vector in self.computed)
 
@@ -145,7 +159,7 @@ class KeptVectors:
         return False
 
     def _changed(self, values: JsonObject, stored: JsonObject) -> set[str]:
-        """Return the properties that get another value. An empty text is like none."""
+        """Return the names in `values` that differ from the stored object. Removing an empty text is not a change."""
         wanted = ObjectContent.of(orjson.loads(encode_json({"properties": values}, "changes")))
         found = ObjectContent.of(stored)
         unequal = differences(wanted, found, self._definition) & values.keys()
@@ -159,13 +173,14 @@ class KeptVectors:
         ]
 
     def _is_source(self, name: str, value: Any, vector: str) -> bool:
+        """Return True if the property `name` is an input of the vectorizer of `vector`."""
         if listed := self._listed(vector):
             return name in listed
         settings = section(section(self._properties.get(name, {}), "moduleConfig"), module_of(self.computed[vector]))
         return self._is_text(name, value) and not settings.get("skip")
 
     def _is_text(self, name: str, value: Any) -> bool:
-        """Return True for a property with texts, also for one that auto-schema adds."""
+        """Return True for a text property. For a property that is not in the class yet, guess from `value`."""
         if name in self._properties:
             return self._data_type(name) in _TEXTS
         return value is None or isinstance(value, (str, list, tuple))

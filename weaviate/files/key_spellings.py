@@ -1,8 +1,9 @@
-"""One key is one object, though its uuid depends on how the key and the class are spelled.
+"""Finds existing objects whose uuid was derived from another spelling of their key or their class name.
 
-101 comes back from an export as 101.0, and an alias is another name of its class. The uuids of new objects stay as
-released versions derive them. So rows are looked up under their other uuids, and where these are not known, as in a
-copy of a class, a sample of its objects shows that.
+A derived uuid depends on the exact text of both. But the key 101 comes back from an export as 101.0, and an alias is a
+second name for a class. New objects must keep getting the uuids that released versions derive. So each row is also
+looked up under its other possible uuids. Some uuids can't be guessed, for example in a copy of a class. A sample of the
+stored objects reveals that case, and the user gets a warning.
 """
 
 from __future__ import annotations
@@ -36,9 +37,10 @@ _WHOLE = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
 
 
 class KeySpellings:
-    """The uuids that a class may have for a key. Call `learn` first.
+    """Computes the uuids under which a class may have stored the object for a key. Call `learn` first.
 
-    `other_names`: those of the class beside the one of the call. `sample`: the uuid and the key of some objects.
+    `other_names` are the real name and the aliases of the class, except the name that the caller used. `sample` holds
+    the uuid and the key of a few stored objects.
     """
 
     def __init__(self, destination: Destination, say: Callable[[Note], None]) -> None:
@@ -53,7 +55,10 @@ class KeySpellings:
         self.sample: list[tuple[str, Any]] = []
 
     def learn(self, connection: BaseConnection) -> Flow[None]:
-        """Read a few objects, and the names of the class. If that is not possible, say so: the writes don't need it."""
+        """Read a sample of the stored objects, and the aliases of the class.
+
+        If the server does not allow these reads, report a note and continue, because the writes can still succeed.
+        """
         try:
             if not self._column or (yield from self._read_sample(connection)):
                 yield from self._read_names()
@@ -63,18 +68,19 @@ class KeySpellings:
             self._say(note_on_unread(error))
 
     def unseen_uuid(self) -> str | None:
-        """Return the uuid of a sampled key in another spelling, or None if the keys have only one."""
+        """Return a uuid that a sampled object would have under another spelling, or None if there is only one."""
         spelled = ((uuid, self._derived(key, self._forms)) for uuid, key in self.sample)
         return next((other for uuid, uuids in spelled if len(uuids) > 1 for other in uuids if other != uuid), None)
 
     def keep_seen(self) -> None:
-        """Try only the spellings that the sample has from now on, because each row would cost a request."""
+        """Drop the spellings that no sampled object uses, to save requests if uuids can't be looked up in bulk."""
         if self.sample:
             self._forms = [
                 form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)
             ]
 
     def _read_names(self) -> Flow[None]:
+        """Read the aliases of the class, and list each combination of a class name and a number format to try."""
         name, definition = self._destination.class_name, self._destination.plan.definition
         aliases: dict[str, str] = {}
         try:
@@ -87,7 +93,7 @@ class KeySpellings:
         self._forms = [(each, as_float) for each in (name, *self.other_names) for as_float in (False, True)]
 
     def _read_sample(self, connection: BaseConnection) -> Flow[bool]:
-        """Return False if there is no object to look for."""
+        """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
         name, tenant = self._destination.class_name, self._destination.tenant
         pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, [self._property or ""])
         try:
@@ -103,7 +109,7 @@ class KeySpellings:
         return bool(objects)
 
     def uuids_of(self, key: Any) -> list[str]:
-        """Return the uuids that the class may have for the key of a row. Its own one may be among them."""
+        """Return the uuids under which the object with this key may be stored, possibly including the default uuid."""
         if key is None or not self._forms:
             return []
         if isinstance(key, str) and self._destination.plan.source.is_file:
@@ -114,14 +120,20 @@ class KeySpellings:
         return [read_uuid(key), *uuids] if is_uuid(key) else uuids  # 0.2.0 took the uuids among other keys
 
     def _derived(self, key: Any, forms: Sequence[tuple[str, bool]]) -> list[str]:
-        """Return a uuid for each name of the class, and each spelling of a whole number. The texts 1 and 1.0 differ."""
+        """Derive a uuid from the key for each form. A form is a class name, and whether to write 101 as 101.0.
+
+        Only whole numbers have both spellings. In a text property, "1" and "1.0" are different keys.
+        """
         is_number = not isinstance(key, str) or self._data_type in NUMBER_TYPES
         if is_number and (whole := _WHOLE.fullmatch(str(key))):
             return [derived_uuid(f"{whole[1]}.0" if as_float else whole[1], name) for name, as_float in forms]
         return [derived_uuid(key, name) for name, as_float in forms if not as_float]
 
     def check(self, parts: Sequence[ReadPart], older: OlderUuids) -> Flow[str | None]:
-        """Return a warning if the class has keys under uuids that the rows don't get. `parts`: the first rows."""
+        """Return a warning if stored objects have uuids that this import can't derive from their keys, or else None.
+
+        `parts` are the first rows of the import. They are compared with the sample of stored objects.
+        """
         sampled = {uuid for uuid, _ in self.sample}
         stored = {self._comparable(key): uuid for uuid, key in self.sample}
         rows = list(self._keys([read for read in parts if read.destination is self._destination]))
@@ -143,13 +155,14 @@ class KeySpellings:
         return None
 
     def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
-        """Yield the key of each row as it is given and as it is stored, and its uuid."""
+        """Yield three values for each valid row with a key: the key as given, the key as it is stored, and the uuid."""
         for read in parts:
             for row, (values, uuid, _) in zip(read.part.rows, read.entries, strict=True):
                 if not (isinstance(values, Exception) or is_blank(given := row.get(self._column))):
                     yield given, values.get(self._property, given), uuid
 
     def _comparable(self, key: Any) -> object:
+        """Normalize a key, so that different spellings of the same date or number are equal."""
         text = str(key).strip()
         with suppress(ValueError):
             if self._data_type == "date":
@@ -159,7 +172,7 @@ class KeySpellings:
         return whole[1] if (whole := _WHOLE.fullmatch(text)) else text
 
     def _key_in(self, item: object) -> str:
-        """Return the code that reads the key from a row like this one."""
+        """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a warning."""
         if hasattr(item, "__getitem__"):
             return f'row["{self._column}"]'
         spelling = self._column.replace("_", "").casefold()  # the column of a typed object has the server's name

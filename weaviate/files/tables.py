@@ -1,4 +1,4 @@
-"""The cells of dataframes and Arrow tables as values that the server takes."""
+"""Converts the cells of dataframes and Arrow tables to values that the server accepts."""
 
 from __future__ import annotations
 
@@ -27,13 +27,17 @@ _BEACON = "weaviate://"
 
 
 class Base64(str):
-    """Binary data of a table. A new property for it is a `blob`."""
+    """A string that holds binary data from a table as base64. A new property for such values gets the type `blob`."""
 
     __slots__ = ()
 
 
 def telling_values(column: Any, *, only_first: bool) -> list[Any]:
-    """Return the first value of an Arrow array, and those that can change the data type of its property."""
+    """Return as many values of an Arrow array as are needed to infer the data type of its property.
+
+    The first non-null value is enough for floats, for integers up to 2**53, and if `only_first` is set. Otherwise, all
+    values are returned.
+    """
     types = arrow_module("pyarrow.types")
     if len(column) == column.null_count:
         return []
@@ -50,7 +54,10 @@ def telling_values(column: Any, *, only_first: bool) -> list[Any]:
 
 
 def example_of(kind: Any) -> Any:
-    """Return a value of an Arrow type, for lists and fields that have none. None where only values can tell."""
+    """Return an example value of an Arrow type, to infer the data type of empty lists and null fields.
+
+    Returns None for types such as strings, where only the real values show the data type.
+    """
     types = arrow_module("pyarrow.types")
     if types.is_struct(kind):
         return {field.name: example_of(field.type) for field in kind}
@@ -64,7 +71,7 @@ def example_of(kind: Any) -> Any:
 
 
 def fits_property(kind: Any, definition: JsonObject) -> bool:
-    """Return True if an Arrow type is like the one that an export has for a property."""
+    """Return True if the Arrow type `kind` matches the type that an export would write for the property."""
     types = arrow_module("pyarrow.types")
     data_type: str = definition["dataType"][0]
     kind = kind.value_type if types.is_dictionary(kind) else kind
@@ -85,7 +92,7 @@ def fits_property(kind: Any, definition: JsonObject) -> bool:
 
 
 def pandas_values(column: Any) -> list[Any]:
-    """Return the values of a series of pandas as the server takes them. NaN, NaT and NA are its empty cells."""
+    """Convert a pandas series to a list of values that the server accepts. NaN, NaT and NA become None."""
     values: list[Any] = column.tolist()
     if not PLAIN_TYPES.issuperset(map(type, values)):
         values = [plain_value(value) for value in values]
@@ -94,7 +101,7 @@ def pandas_values(column: Any) -> list[Any]:
 
 
 def column_values(column: Any) -> list[Any]:
-    """Return the values of an Arrow array as the server takes them."""
+    """Convert an Arrow array to a list of values that the server accepts."""
     types = arrow_module("pyarrow.types")
     kind = column.type
     content = kind.value_type if types.is_dictionary(kind) else kind
@@ -113,7 +120,7 @@ def column_values(column: Any) -> list[Any]:
 
 
 def _in_microseconds(column: Any) -> Any:
-    """Return nanoseconds as microseconds, which `datetime` has, unless that changes them."""
+    """Cast nanosecond timestamps to microseconds, the precision of `datetime`, unless the cast would lose digits."""
     arrow = arrow_module("pyarrow")
     try:
         return column.cast(arrow.timestamp("us", column.type.tz))
@@ -122,7 +129,7 @@ def _in_microseconds(column: Any) -> Any:
 
 
 def _read_value(value: Any) -> Any:
-    """Return the value of an Arrow scalar, or an `_UnreadableValue` if Python has none, as for the year 10000."""
+    """Convert an Arrow scalar to Python. Returns an `_UnreadableValue` if that fails, as for the year 10000."""
     try:
         return value.as_py(maps_as_pydicts="strict")
     except (ValueError, OverflowError, KeyError) as error:
@@ -139,7 +146,7 @@ class _UnreadableValue:
         return f"<{self._error}>"
 
     def to_dict(self) -> JsonObject:
-        """Raise the reason. `encode_json` calls this and adds the name of the property."""
+        """Raise the conversion error as a `TypeError`. `encode_json` calls this method and adds the property name."""
         raise TypeError(str(self._error))
 
 
@@ -153,10 +160,10 @@ def arrow_module(name: str) -> Any:
 
 
 def plain_value(value: Any) -> Any:
-    """Convert a cell of a table to a value that the server takes.
+    """Convert a cell of a table to a value that the server accepts.
 
-    Datetimes without a time zone are UTC, decimals become numbers, bytes become base64, and lists of beacons become
-    references. Empty fields of structs are left out, because servers before 1.30 refuse them.
+    Naive datetimes are taken as UTC, decimals become numbers, bytes become base64, and lists of beacons become
+    cross-references. Null fields of structs are left out, because servers before 1.30 reject them.
     """
     if type(value) in PLAIN_TYPES:
         return value
@@ -181,14 +188,21 @@ def plain_value(value: Any) -> Any:
 
 
 def references(items: Any) -> list[JsonObject] | None:
-    """Return references if a list holds beacons, and None otherwise. Tables have no better type for them."""
+    """Convert a list of beacon strings to cross-reference dicts. Returns None for any other list.
+
+    Tables have no better type for cross-references than a list of strings.
+    """
     if items and isinstance(items[0], str) and items[0].startswith(_BEACON):
         return [{"beacon": item} for item in items]
     return None
 
 
 def column_vectors(column: Any) -> list[Any]:
-    """Return the vectors of an Arrow array. Those that are not finite 32-bit floats are lists or None."""
+    """Return the vector of each row of an Arrow array.
+
+    Vectors of finite floats become `ColumnVector` views of one float32 buffer. Any other cell is returned as a plain
+    Python value, such as a list or None.
+    """
     import numpy as np
 
     types = arrow_module("pyarrow.types")

@@ -1,8 +1,8 @@
-"""Keeps the old embedding in an edited export from being stored with a new text.
+"""Prevents an edited export from storing an old embedding with a changed text.
 
-An export has a sole vector named `default` in two columns, `vectors.default` and its twin `vector`. A program that
-drops only the first wants new embeddings. But v3 programs give their own vectors as `vector` too, so only the stored
-object tells the two apart.
+If the only vector of a class is named `default`, an export has it in two columns: `vectors.default` and its twin
+`vector`. A program that drops only the first column wants new embeddings. But v3 programs also pass their own vectors
+as `vector`. Only a comparison with the stored object distinguishes the two cases.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ _ENOUGH = 100
 
 
 class TwinVectors:
-    """Leaves out a row's `vector` if its object has the same one for another text."""
+    """Drops a row's `vector` if it equals the stored vector but the text changes, so that the server vectorizes."""
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
         self._look_up, self._say = look_up, say
@@ -46,11 +46,11 @@ class TwinVectors:
         self._can_read = True
 
     def may_be_in(self, read: ReadPart) -> bool:
-        """Return True if `drop_outdated` has to see a part."""
+        """Return True if a part has rows whose `vector` may be outdated, so that `drop_outdated` must check them."""
         return any(True for _ in self._positions(read))
 
     def _positions(self, read: ReadPart) -> Iterator[int]:
-        """Yield the rows that have `vector` in place of a `default` that a vectorizer computes."""
+        """Yield the positions of the rows whose `vector` would replace a `default` vector computed by a vectorizer."""
         plan, reader = read.destination.plan, read.destination.reader
         is_unasked = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.has_uuids
         is_open = self._can_read and (self._equal or self._different < _ENOUGH)
@@ -58,7 +58,10 @@ class TwinVectors:
             yield from (place for place, entry in enumerate(read.entries) if not _lacks_twin(entry[2]))
 
     def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
-        """Compare rows with their objects, and say where that is not possible."""
+        """Read the rows' stored objects, and remove each row's vector if it is the old embedding of a changed text.
+
+        If rows look like an export but can't be compared, the user gets a note.
+        """
         rows = [(read, position) for read in parts for position in self._positions(read)]
         for destination in dict.fromkeys(read.destination for read, _ in rows):
             own = [(read, position) for read, position in rows if read.destination is destination]
@@ -72,6 +75,7 @@ class TwinVectors:
                     self._say_unknown()
 
     def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
+        """Return the stored objects with their vectors, by uuid. Returns {} without the permission to read."""
         if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
             return {}
         try:
@@ -86,6 +90,7 @@ class TwinVectors:
             return {}
 
     def _compare(self, read: ReadPart, position: int, stored: JsonObject, vectors: KeptVectors) -> None:
+        """Remove the vector of one row if it equals the stored vector and the row changes a source property."""
         values, uuid, vector = read.entries[position]
         old = vectors_of(stored).get(DEFAULT_VECTOR)
         if old is None or array("f", old) != array("f", get_vector(vector)):
@@ -110,4 +115,5 @@ class TwinVectors:
 
 
 def _lacks_twin(vector: Any) -> bool:
+    """Return True if a row has no unnamed vector: it has either no vector or named vectors."""
     return vector is None or is_mapping(vector)

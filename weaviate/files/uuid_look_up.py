@@ -1,7 +1,8 @@
-"""Finds out which objects of an import or an update exist. "No" needs evidence, because a write follows from it.
+"""Finds out which objects of an import or an update exist.
 
-A query asks one replica, which may have missed writes. The dry run of a batch delete asks as many as the consistency
-level says, and so does HEAD for one object. A node that is starting refuses the first two, but answers HEAD with 404:
+A wrong "does not exist" leads to a wrong write, so that answer needs evidence. A query asks one replica, which may have
+missed writes. The dry run of a batch delete asks as many replicas as the consistency level requires, and so does a HEAD
+request for one object. A node that is starting rejects queries and dry runs, but answers HEAD with 404:
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L237-L248
 """
 
@@ -45,13 +46,16 @@ _LOG = logging.getLogger("weaviate")
 
 
 def is_unanswerable(error: WeaviateBaseError) -> bool:
-    """Return True if a read fails for good, and a write may still work: a role, a proxy or a mock rules it out."""
+    """Return True if a read failed permanently, but writes may still work.
+
+    This happens if a role, a proxy or a mock does not allow the read. Transient errors and 401 don't count.
+    """
     answered = ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError
     return isinstance(error, answered) and getattr(error, "status_code", None) != 401 and not may_pass(error)
 
 
 class UuidLookUp:
-    """Asks which uuids a class has, at the consistency level of the writes, and waits for a node that is starting.
+    """Checks which uuids exist in a class, at the consistency level of the writes. Waits for a node that is starting.
 
     `find` and `read` raise `UnexpectedStatusCodeException` without the permission to read.
     """
@@ -63,7 +67,7 @@ class UuidLookUp:
         self._may_read = self._may_query = self._may_compare = True
 
     def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
-        """Return the uuids that exist."""
+        """Return the wanted uuids that exist, for each destination (a class and a tenant)."""
         found: dict[Destination, set[str]] = {}
         for destination, some in wanted:
             found.setdefault(destination, set()).update(some)
@@ -78,7 +82,10 @@ class UuidLookUp:
         return found
 
     def finds_in_bulk(self, destination: Destination, uuid: str) -> Flow[bool]:
-        """Return False if `find` would need a request for each missing uuid. It tries the other requests with one."""
+        """Return True if many uuids can be looked up in one request, and False if each needs its own request.
+
+        This tries the bulk requests with `uuid`.
+        """
         name, tenant, apis = destination.class_name, destination.tenant, self._connection.apis
         if not (apis.has_graphql or apis.allows_messages):
             return False
@@ -99,10 +106,11 @@ class UuidLookUp:
         return self._patience.retry_flow(lambda: when_loaded(name, get()), name)
 
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
-        """Return True if an object exists that a request at the level of the writes did not find.
+        """Double-check an object that an earlier request reported as missing. Return True if it does exist.
 
-        That request has asked enough replicas, unless it reached a node that was starting. If the object can't be
-        read, as without the permission, and no node is starting, its answer stands.
+        The earlier request used the consistency level of the writes, so it is only wrong if it reached a node that was
+        starting. If the object can't be read, for example without the permission, and no node is starting, the result
+        is False.
         """
         try:
             if self._may_read and (yield from self._existing(name, tenant, [uuid], asks_replicas=False)):
@@ -115,11 +123,15 @@ class UuidLookUp:
         return False
 
     def _has_replicas(self, destination: Destination) -> bool:
-        """Return True if a write may need more than one replica. Without a level, servers take QUORUM."""
+        """Return True if a write may need more than one replica. The server's default consistency level is QUORUM."""
         definition = destination.plan.definition
         return self._level != "ONE" and (definition is None or replication_factor(definition) > 1)
 
     def _existing(self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool) -> Flow[set[str]]:
+        """Return the uuids that exist. Uses a query, and falls back to HEAD requests.
+
+        With `asks_replicas`, the uuids that the query did not find are checked again at the consistency level.
+        """
         apis, found = self._connection.apis, None
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
@@ -138,7 +150,7 @@ class UuidLookUp:
         return found
 
     def _on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
-        """Return the uuids that enough replicas know of, or None if a dry run does not tell."""
+        """Return the uuids that exist at the consistency level, or None if a dry run can't find that out."""
         try:
             with suppress(WeaviateGraphQLError, UnexpectedStatusCodeException):
                 if self._may_compare:
@@ -153,6 +165,7 @@ class UuidLookUp:
         return None
 
     def _dry_run(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
+        """Return the uuids that the dry run of a batch delete matches, or None if a read-only shard hides them."""
         from weaviate._query.conditions import by_uuids
         from weaviate.data.reconciliation import matches_on_replicas
 
@@ -167,9 +180,11 @@ class UuidLookUp:
         return found.intersection(uuids)
 
     def _one_by_one(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        """Return the uuids that exist, using one HEAD request for each. Retries transient errors."""
         return self._patience.retry_flow(partial(self._by_heads, name, tenant, uuids), name)
 
     def _by_heads(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        """Return the uuids that HEAD requests find. Missing uuids are checked again if the class was still loading."""
         first = yield from self._head(name, tenant, uuids[0])
         if first.status_code == 422:  # there is no such tenant yet
             return set()
@@ -180,7 +195,7 @@ class UuidLookUp:
         return {*uuids} - missing.keys()
 
     def _missing(self, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, Response]]:
-        """Return the response for each uuid that is not found."""
+        """Send a HEAD request for each uuid, and return the responses for the objects that were not found, by uuid."""
         flows = [self._head(name, tenant, uuid) for uuid in uuids]
         responses = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
         return {uuid: each for uuid, each in zip(uuids, responses, strict=True) if each.status_code != 204}

@@ -1,6 +1,6 @@
-"""Finds the data type that holds all values of a column. Auto-schema takes the type of the first that it sees.
+"""Infers a data type that holds all values of a column. Auto-schema only looks at the first value.
 
-Where its choice holds every value, this is the same type:
+If the type that auto-schema would choose holds every value, the same type is inferred here:
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go
 """
 
@@ -45,23 +45,23 @@ _MOST_FIELDS = 1000
 
 
 class ValueType:
-    """What the values of a column, the items of its lists, or a field of its objects have in common.
+    """Infers the data type of a column, of the items of its lists, or of a field of its objects.
 
-    `keeps_digits`: integers that a server would round make it a text.
+    With `keeps_digits`, the type is `text` if the server would round any of the integers.
     """
 
     def __init__(self, *, keeps_digits: bool, depth: int = 0, is_item: bool = False) -> None:
         self.kinds: dict[str, None] = {}
         self.has_long_integers = False
         self.targets: dict[str | None, None] = {}
-        """The classes that references lead to."""
+        """The classes that the cross-references point to. None stands for a beacon without a class."""
         self._keeps_digits, self._depth, self._is_item = keeps_digits, depth, is_item
         self._item: ValueType | None = None
         self._fields: dict[str, ValueType] = {}
         self._has_gaps = self._resembles_uuids = self._may_change = self._has_natives = False
 
     def add(self, values: Sequence[Any], parents: frozenset[int] = frozenset()) -> None:
-        """Look at some values. `parents`: the ids of the dicts around them, which they may contain again."""
+        """Update the inferred type with more values. `parents` are the ids of the enclosing dicts, to detect cycles."""
         types: dict[type, None] = dict.fromkeys(map(type, values))
         self._has_gaps |= NoneType in types and self._depth > 0
         for python_type in types:
@@ -85,7 +85,7 @@ class ValueType:
                 self.add([value for value in plain if type(value) is not python_type], parents)
 
     def declare(self, example: Any) -> None:
-        """Take the types of items and fields from an example of a table's schema, for lists that are all empty."""
+        """Add an example list or object from a table's schema, so that empty lists and null fields get a type too."""
         if is_list_or_tuple(example) or is_object(example):
             self._has_gaps = True
             self.add([example])
@@ -114,6 +114,7 @@ class ValueType:
                 return
 
     def _add_beacon(self, value: Any) -> bool:
+        """Record a cross-reference and return True if the value is a beacon in a top-level list."""
         found = self._is_item and not self._depth and isinstance(value, str) and _BEACON.fullmatch(value)
         if found:
             self.kinds["reference"] = self.targets[found[1]] = None
@@ -143,7 +144,10 @@ class ValueType:
 
     @property
     def kind(self) -> str | None:
-        """Return the kind that holds all values. If there is none, it is the first, and rows with others fail."""
+        """Return the kind that holds all values, such as "text", "number" or "list", or None if no value was seen.
+
+        If no kind holds all values, the first kind seen wins, and rows with other kinds fail later.
+        """
         first = next(iter(self.kinds), None)
         if first in _SCALARS:
             is_mixed = len(self.kinds.keys() & _SCALARS) > 1 and not _STRINGS.isdisjoint(self.kinds)
@@ -153,28 +157,29 @@ class ValueType:
 
     @property
     def _inner(self) -> list[ValueType]:
+        """Return the types of the list items or of the object fields."""
         return [self._item] if self._item else list(self._fields.values()) if self.kind == "object" else []
 
     @property
     def is_decided(self) -> bool:
-        """Return True if more values of the same Python types change nothing."""
+        """Return True if more values of the same Python types can't change the inferred type."""
         if self._inner:
             return all(inner.is_decided for inner in self._inner)
         return self.kind == "text" or (bool(self.kinds) and not self._may_change)
 
     @property
     def needs_strings(self) -> bool:
-        """Return True if a text has to hold numbers or booleans."""
+        """Return True if the type is, or contains, a `text` that has non-string values, which must be converted."""
         return (self.kind == "text" and self._has_natives) or any(inner.needs_strings for inner in self._inner)
 
     @property
     def resembles_uuids(self) -> bool:
-        """Return True if auto-schema could take a text, such as a checksum, for a uuid or a date."""
+        """Return True if auto-schema could mistake one of the texts, such as a checksum, for a uuid or a date."""
         return self._resembles_uuids or any(inner.resembles_uuids for inner in self._inner)
 
     @property
     def misleads(self) -> bool:
-        """Return True if auto-schema could choose a type that changes or refuses a value."""
+        """Return True if auto-schema could choose a type that changes or rejects some of the values."""
         if len(self.kinds) > 1 or self._resembles_uuids or self.kind == "blob":
             return True
         if self._item and self._item.kind == "reference":  # it takes a class once for each reference
@@ -183,7 +188,7 @@ class ValueType:
         return (self._has_gaps and not is_text) or any(inner.misleads for inner in self._inner)
 
     def definition(self) -> JsonObject | None:
-        """Return `dataType` and `nestedProperties`, or None if the values don't tell them."""
+        """Return `dataType` and `nestedProperties` for a property, or None if the values don't determine them."""
         kind = self.kind
         if kind == "list":
             found = self._item.definition() if self._item else None
@@ -203,6 +208,7 @@ def _is_special(text: str) -> bool:
 
 
 def _object_kind(value: Mapping[str, Any]) -> str:
+    """Return the data type for a dict: "geoCoordinates", "phoneNumber" or "object"."""
     if len(value) == 2 and all(isinstance(value.get(name), (int, float)) for name in ("latitude", "longitude")):
         return "geoCoordinates"
     if "input" in value and value.keys() <= {"input", "defaultCountry"}:
@@ -211,7 +217,7 @@ def _object_kind(value: Mapping[str, Any]) -> str:
 
 
 def with_strings(definition: JsonObject, value: Any) -> Any:
-    """Return a value with strings in place of the numbers, booleans and beacons for which a property has a text."""
+    """Convert numbers, booleans, dates and beacons to strings wherever the property `definition` expects text."""
     if is_list_or_tuple(value):
         return [with_strings(definition, item) for item in value]
     if is_mapping(value):

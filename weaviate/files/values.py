@@ -1,4 +1,7 @@
-"""Reads values by the data type of their property: texts as databases, spreadsheets and pandas write them."""
+"""Converts values to the data type of their property, and checks that values fit an inferred data type.
+
+Strings are parsed in the formats that databases, spreadsheets and pandas write.
+"""
 
 from __future__ import annotations
 
@@ -37,14 +40,17 @@ if TYPE_CHECKING:
 
 
 Reader: TypeAlias = "Callable[[Any], Any]"
-"""Returns the value to store, or None if there is none. Raises `ValueError` with what was expected."""
+"""A function that converts a value for storing, and returns None for an empty value.
+
+For an invalid value, it raises a `ValueError` whose message says what was expected.
+"""
 
 VECTOR = "vector"
-"""The data type of columns with vectors."""
+"""A pseudo data type for columns that hold vectors."""
 
 DATABASE_NULL = r"\N"
 NULLS = frozenset({"null", "na", "n/a", "#n/a", "nan", "nat", "none", "<na>", DATABASE_NULL.lower()})
-"""Texts that stand for no value, in lower case. They don't in columns of texts."""
+"""Strings that mean null, in lower case. In text columns they are ordinary values."""
 
 NUMBER_TYPES = frozenset({"int", "number"})
 TEXT_TYPES = frozenset({"text", "string", "blob", "uuid", "blobHash"})
@@ -76,9 +82,10 @@ def _with_point(data_type: str, _is_inner: bool) -> Reader:
 
 @dataclass(frozen=True, slots=True)
 class Notation:
-    """How the strings of a column are written. `numbers` returns a reader for a data type and `is_inner`.
+    """The format of the numbers and dates in the strings of a column.
 
-    `is_inner`: the strings are in lists or objects.
+    `numbers` takes a data type and `is_inner`, and returns a parser. `is_inner` is True for strings inside lists or
+    objects.
     """
 
     numbers: Callable[[str, bool], Reader] = _with_point
@@ -87,17 +94,17 @@ class Notation:
 
     @property
     def inner(self) -> Notation:
-        """The notation of items and fields."""
+        """Return the same notation for strings inside lists and objects."""
         return replace(self, is_inner=True)
 
 
 def cell_reader(data_type: str, notation: Notation) -> Reader:
-    """Return the function that reads strings for a property that is not of `TEXT_TYPES`."""
+    """Return a function that parses strings as `data_type`, which must not be one of `TEXT_TYPES`."""
     return partial(_read_cell, _parser(data_type, notation), data_type)
 
 
 def value_reader(data_type: str, notation: Notation) -> Reader | None:
-    """Return the function that reads values that have a type, or None if they are stored as they are."""
+    """Return a function that converts values of any Python type to `data_type`. Returns None for text types."""
     if data_type in TEXT_TYPES:
         return None
     read_item = value_reader(data_type[:-2], notation.inner) if data_type.endswith("[]") else None
@@ -105,7 +112,10 @@ def value_reader(data_type: str, notation: Notation) -> Reader | None:
 
 
 def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) -> Reader | None:
-    """Return the function that converts the values of one Python type, or None if they are stored as they are."""
+    """Return a function that converts values of the Python type `kind` to `data_type`.
+
+    Returns None if such values are stored as they are.
+    """
     if str in kind.__mro__:
         return None if data_type in TEXT_TYPES else cell_reader(data_type, notation)
     if not _may_need_conversion(kind, data_type, is_file=is_file):
@@ -126,7 +136,7 @@ def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
 
 
 class NestedReader:
-    """Converts the fields of an `object` or `object[]` as those of a row are converted. It changes no given dict."""
+    """Converts the fields of an `object` or `object[]` value to their data types, without modifying the input."""
 
     def __init__(self, definition: JsonObject, notation: Notation, *, is_file: bool) -> None:
         self._notation, self._is_file = notation.inner, is_file
@@ -138,7 +148,7 @@ class NestedReader:
         }
 
     def read(self, value: Any, path: str) -> Any:
-        """Return a value with converted fields. Raises `ValueError` with the path of one that can't be read."""
+        """Return a copy of a value with converted fields. Raises `ValueError` with the path of an invalid field."""
         if is_list(value):
             return [self.read(item, path) for item in value]
         if not is_object(value):
@@ -161,17 +171,18 @@ class NestedReader:
 
 
 def has_fields(definition: JsonObject) -> bool:
-    """Return True for a property with nested ones whose values may need to be converted."""
+    """Return True if a property has nested properties that are not text, so that their values may need conversion."""
     return any(item["dataType"][0] not in TEXT_TYPES for item in definition.get("nestedProperties") or ())
 
 
 def shortened(value: Any) -> str:
-    """Return a value for an error message."""
+    """Return the `repr` of a value, truncated for an error message."""
     text = repr(value)
     return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."
 
 
 def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
+    """Parse a cell with `parse`. Returns None for a blank or null cell, and raises `ValueError` for an invalid cell."""
     try:
         return parse(cell)
     except TooLargeError:
@@ -187,6 +198,7 @@ def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
 
 
 def _expected(data_type: str) -> str:
+    """Describe the valid values of a data type, for an error message."""
     if data_type.endswith("[]"):
         return 'a list such as ["sea", "tides"]' if data_type == "text[]" else f"{data_type}: a list as in JSON"
     if data_type in _EXPECTED:
@@ -212,7 +224,7 @@ def _parser(data_type: str, notation: Notation) -> Reader:
 
 
 def _read_value(read_cell: Reader, read_item: Reader | None, data_type: str, value: Any) -> Any:
-    """Return a value that has a type already as the one of its property."""
+    """Convert a string, a number or a list to `data_type`, such as 5.0 to 5 for `int`. Other values are unchanged."""
     kind = cast("type[object]", type(value))
     if kind is str:
         return read_cell(value)
@@ -244,7 +256,7 @@ def _read_reference(cell: str) -> Any:
 
 
 def read_structure(cell: str) -> Any:
-    """Return a list or an object from JSON, or as Python, pandas and numpy print it."""
+    """Parse a list or an object that is written as JSON, or in the way Python, pandas or numpy print it."""
     try:
         return orjson.loads(cell)
     except ValueError:
@@ -260,7 +272,7 @@ def read_structure(cell: str) -> Any:
 
 
 def _with_commas(text: str) -> str:
-    """Put commas between the items of an array, because numpy prints none. Python would join texts without them."""
+    """Insert the commas that numpy omits between array items. Otherwise, Python would concatenate adjacent strings."""
     parts: list[str] = []
     follows_item = False
     try:
@@ -278,7 +290,7 @@ def _with_commas(text: str) -> str:
 
 
 def named_vectors(value: Any) -> JsonObject:
-    """Return vectors by their names, which may be JSON. Names without a vector are left out."""
+    """Return a dict of vectors by name, from a mapping or a JSON string. Names whose vector is None are left out."""
     vectors = _read_cell(read_structure, "object", value) if isinstance(value, str) else value
     if vectors is None or (isinstance(vectors, float) and math.isnan(vectors)):
         return {}
@@ -288,7 +300,11 @@ def named_vectors(value: Any) -> JsonObject:
 
 
 def references(value: Any, classes: list[str]) -> list[Any]:
-    """Return the value of a property that refers to `classes`. References may be uuids or beacons instead of dicts."""
+    """Normalize the value of a cross-reference property to a list of beacon dicts.
+
+    The value is one reference or a list. Each reference is a uuid, a beacon or a dict. `classes` are the target
+    classes.
+    """
     class_name = classes[0] if len(classes) == 1 else None
     items = value if is_list(value) else [value]
     return [{"beacon": beacon_of(item, class_name)} if isinstance(item, str) else item for item in items]
@@ -317,13 +333,13 @@ _FIELDS = {"geoCoordinates": {"latitude", "longitude"}, "phoneNumber": {"input",
 
 
 def expected_type(data_type: str | None) -> str:
-    """Return the rule and the fix for a value that does not fit."""
+    """Return the part of an error message that says which inferred type was expected, and how to fix the import."""
     rule = f"{data_type} like the first rows" if data_type else "a value that auto-schema stores unchanged"
     return f"{rule}: create the class before the import, with a data type that holds all values, such as text"
 
 
 def checked(test: Test, expected: str, read: Reader | None = None) -> Reader:
-    """Return a reader that raises `ValueError` for the values that fail a test."""
+    """Return a reader that raises `ValueError(expected)` if a value fails `test`, and otherwise applies `read`."""
 
     def check(value: Any) -> Any:
         if not test(value):
@@ -334,6 +350,7 @@ def checked(test: Test, expected: str, read: Reader | None = None) -> Reader:
 
 
 def _is_unclear(read: Reader, value: Any) -> bool:
+    """Return True if `read` fails on the value because its decimal mark is ambiguous."""
     try:
         read(value)
     except ValueError as error:
@@ -342,12 +359,16 @@ def _is_unclear(read: Reader, value: Any) -> bool:
 
 
 def always_fits(kind: type, data_type: str | None, *, keeps_digits: bool) -> bool:
-    """Return True if values of a Python type need no test."""
+    """Return True if every value of the Python type `kind` fits `data_type`, so that no value needs to be tested."""
     return kind in _PYTHON_TYPES.get(data_type or "", ()) and not (keeps_digits and kind is int)
 
 
 def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
-    """Return a test for the values that a property stores unchanged. Without a definition, the first value decides."""
+    """Return a function that tests whether a property would store a value unchanged.
+
+    If `definition` is None, the type is inferred from the first value tested. With `keeps_digits`, integers that the
+    server would round fail the test.
+    """
     if definition is None:
         return _FirstValue(keeps_digits=keeps_digits).fits
     data_type: str = definition["dataType"][0]
@@ -397,7 +418,7 @@ def _object_test(definition: JsonObject, *, keeps_digits: bool) -> Test:
 
 
 class _FirstValue:
-    """A property or nested property that auto-schema adds when its first value arrives."""
+    """Tests the values of a property that auto-schema will add, against the type inferred from its first value."""
 
     def __init__(self, *, keeps_digits: bool) -> None:
         self._keeps_digits = keeps_digits
