@@ -40,7 +40,8 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 _LOG = logging.getLogger("weaviate")
-_READ_SECONDS = 0.005  # a change of threads for each row would take longer than reading it
+_READ_SECONDS = 0.005
+"""The time for which a thread reads parts. Switching threads for each row would take longer than reading the row."""
 
 
 def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
@@ -51,7 +52,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     """
 
     def ask(flow: Flow[None]) -> None:
-        engine.connection.run(_outlasting(engine, flow))
+        engine.connection.run(_with_retries(engine, flow))
 
     rows = run.rows
     engine.wait_as_import()
@@ -70,7 +71,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
         _end_round(engine, run)
         run.raise_failures()
     except BaseException as error:
-        if _is_of_the_source(error):
+        if _is_input_error(error):
             with suppress(Exception):
                 ask(rows.settle(is_last=True))
         run.queue_rest(error)
@@ -97,7 +98,7 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
     """Do the same as `import_objects` with asyncio. Files are read in a thread."""
 
     async def ask(flow: Flow[None]) -> None:
-        await engine.connection.run(_outlasting(engine, flow))
+        await engine.connection.run(_with_retries(engine, flow))
 
     rows = run.rows
     engine.wait_as_import()
@@ -116,12 +117,12 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         await _end_round_async(engine, run)
         run.raise_failures()
     except BaseException as error:
-        if _is_of_the_source(error):
+        if _is_input_error(error):
             with suppress(Exception):
                 await ask(rows.settle(is_last=True))
-        await _clean_up(_with_linked_rows(run, partial(run.queue_rest, error)), error)
+        await _clean_up(_call_with_spool(run, partial(run.queue_rest, error)), error)
         await engine.flush_after(error)
-        await _clean_up(_with_linked_rows(run, partial(run.explain, error)), error)
+        await _clean_up(_call_with_spool(run, partial(run.explain, error)), error)
         raise
     finally:
         await _clean_up(engine.stop(engine.connection.clock()), sys.exception())
@@ -144,27 +145,30 @@ async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
 async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
     """Do the same as `_end_round` with asyncio."""
     remaining = run.queue.linked_rows()
-    while linked := await _with_linked_rows(run, lambda: next(remaining, None)):
+    while linked := await _call_with_spool(run, lambda: next(remaining, None)):
         await engine.wait_for_room()
         run.queue.add_references(linked)
         run.send_ready()
     await engine.flush()
     run.raise_errors()
-    await _with_linked_rows(run, run.queue.end_round)
+    await _call_with_spool(run, run.queue.end_round)
 
 
-async def _with_linked_rows(run: BulkImport, function: Callable[[], T]) -> T:
-    """Call a function that reads the rows with references, in a thread if they are in a file."""
+async def _call_with_spool(run: BulkImport, function: Callable[[], T]) -> T:
+    """Call a function that reads the rows with cross-references. Use a thread if these rows are in a temporary file."""
     return await finish_in_thread(function) if run.queue.uses_file else function()
 
 
-def _outlasting(engine: Engine, flow: Flow[None]) -> Flow[None]:
-    """Let the requests for the class and for older uuids wait for a restart, as those with objects do."""
+def _with_retries(engine: Engine, flow: Flow[None]) -> Flow[None]:
+    """Wrap a flow so that its requests are retried like the engine's batches, for example during a server restart."""
     return engine.patience.retry_requests(flow) if engine.patience else flow
 
 
-def _is_of_the_source(error: BaseException) -> bool:
-    """Return True if the rows that were read before an error can still be stored."""
+def _is_input_error(error: BaseException) -> bool:
+    """Return True for an error from reading the input, as opposed to a Weaviate error, an interrupt or a cancellation.
+
+    After an input error, the rows that were already read can still be stored.
+    """
     return isinstance(error, Exception) and not isinstance(error, WeaviateBaseError)
 
 
@@ -183,7 +187,8 @@ async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitabl
     """Do the same as `start_rows` with asyncio. Steps that may block run in a thread."""
     await _call(rows.open, in_thread=_reads_files(rows))
     await ask(rows.find_class())
-    await _call(rows.survey, in_thread=_reads_files(rows) or not rows.source.is_stream or bool(rows.request.options))
+    may_block = _reads_files(rows) or not rows.source.is_stream or bool(rows.request.options)
+    await _call(rows.survey, in_thread=may_block)
     await ask(rows.start())
 
 
@@ -198,7 +203,7 @@ def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | No
                 ask(rows.settle())
             yield from rows.take_ready()
     except Exception as error:
-        if _is_of_the_source(error):
+        if _is_input_error(error):
             with suppress(Exception):
                 ask(rows.settle(is_last=True))
         yield from rows.take_ready()
@@ -218,7 +223,7 @@ async def read_rows_async(
             for read in rows.take_ready():
                 yield read
     except Exception as error:
-        if _is_of_the_source(error):
+        if _is_input_error(error):
             with suppress(Exception):
                 await ask(rows.settle(is_last=True))
         for read in rows.take_ready():
@@ -251,7 +256,8 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
     The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
     """
     if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
-        groups, is_first = rows.groups(batch_size), True
+        groups = rows.groups(batch_size)
+        is_first = True
         try:
             async for item in rows.objects:
                 for each in item if is_batch(item) else (item,):
@@ -259,7 +265,8 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
                         is_first = False
                         yield groups.take()
         except BaseException:
-            if (rest := groups.take()).rows:  # not yielded, because a cancelled task must not wait for room
+            rest = groups.take()
+            if rest.rows:  # not yielded, because a cancelled task must not wait for room in the queue
                 rows.feed(rest)
             raise
         yield groups.take()
@@ -310,8 +317,11 @@ class BulkImport:
         total: int | None = None,
         on_failure: Callable[[FailedItem], None] | None = None,
     ) -> None:
-        self._engine, self._progress, self._total = engine, progress, total
-        level, is_command = engine.settings.consistency_level, on_failure is not None
+        self._engine = engine
+        self._progress = progress
+        self._total = total
+        level = engine.settings.consistency_level
+        is_command = on_failure is not None
         self.rows = RowImport(objects, request, engine.connection, self.say, level=level, is_command=is_command)
         self.queue = RowQueue(engine, self.rows, on_failure)
         self._started = time.monotonic()
@@ -372,7 +382,12 @@ class BulkImport:
             self.say(Note(remark))
         if result.failed:
             first = result.failed[0]
-            place = (f"line {first.line}" if first.attempts else "") if first.line else first.uuid
+            if not first.line:
+                place = first.uuid
+            elif first.attempts:
+                place = f"line {first.line}"
+            else:
+                place = ""  # the reason of a row that was never sent already names its line
             reason = printable(f"{place}: {first.reason}" if place else first.reason)
             warnings.warn(
                 f"{len(result.failed)} of {result.read} objects were not stored, first: {reason}. See result.failed",
@@ -397,16 +412,17 @@ class BulkImport:
             error.add_note(text)
 
     def _result(self) -> ImportResult:
-        tally, seconds = self.rows.final_tally(), time.monotonic() - self._started
+        tally = self.rows.final_tally()
+        seconds = time.monotonic() - self._started
         stored = self.queue.accepted - tally.replaced
         return ImportResult(
-            tally.read,
-            stored,
-            self.queue.failed,
-            seconds,
-            tally.skipped,
-            tally.replaced,
-            tuple(tally.skipped_rows),
-            tally.without_key,
-            tuple(tally.rows_without_key),
+            read=tally.read,
+            stored=stored,
+            failed=self.queue.failed,
+            seconds=seconds,
+            skipped=tally.skipped,
+            replaced=tally.replaced,
+            skipped_rows=tuple(tally.skipped_rows),
+            without_key=tally.without_key,
+            rows_without_key=tuple(tally.rows_without_key),
         )

@@ -9,13 +9,13 @@ from decimal import Decimal
 
 from weaviate._core.arguments import rfc3339
 
-# Reads numbers with decimal points or decimal commas, and finds out which of the two a column has.
+# Numbers, with a decimal point or a decimal comma.
 
 
 LARGEST_INT = 2**53
 """The server stores integers as 64-bit floats, which hold every integer up to this value exactly."""
 
-_LONGEST_KEY = 2**63
+_INT64_LIMIT = 2**63
 
 _ROUNDED_BY_EXCEL = 10**11
 """Excel writes integers of this size and larger as 1.23457E+11, and drops the other digits."""
@@ -23,26 +23,27 @@ _ROUNDED_BY_EXCEL = 10**11
 _SPACES = " '\u2019\u00a0\u202f"
 
 
-def _form(decimal: str, thousands: str) -> re.Pattern[str]:
+def _number_pattern(decimal: str, thousands: str) -> re.Pattern[str]:
+    """Compile a pattern for numbers with this decimal mark and this thousands separator."""
     group = f"[{thousands}{_SPACES}]"
     whole = rf"[1-9]\d{{0,2}}(?:{group}\d{{3}})+|\d*"
     return re.compile(rf"[+-]?(?:{whole})(?:{decimal}\d*)?(?:[eE][+-]?\d+)?")
 
 
-_FORMS = {".": _form(r"\.", ","), ",": _form(",", r"\.")}
-_PLAIN = {
+_NUMBER_PATTERNS = {".": _number_pattern(r"\.", ","), ",": _number_pattern(",", r"\.")}
+_NORMALIZATIONS = {
     ".": str.maketrans(dict.fromkeys(f"{_SPACES},")),
     ",": str.maketrans({**dict.fromkeys(f"{_SPACES}."), ",": "."}),
 }
+# Fast paths for the most common forms of numbers.
 _SHORT = re.compile(r"-?\d{1,15}(?:\.\d+)?", re.ASCII)
 _SHORT_INT = re.compile(r"-?\d{1,15}", re.ASCII)
-"""Most numbers, which take less time."""
 
 _UNDERSCORE = re.compile(r"(?<=\d)_(?=\d)")
 _DIGIT = re.compile(r"\d")
 _CODE = re.compile(r"\+|-?0\d|-?\d{16}")
-_TWO_MEANINGS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
-"""1.200 is a thousand or a bit more than one."""
+_AMBIGUOUS_NUMBER = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
+"""Matches ambiguous numbers: 1.200 can mean 1200 or 1.2."""
 
 
 class TooLargeError(ValueError):
@@ -58,15 +59,15 @@ def is_number(cell: str, decimal: str) -> bool:
 
     Codes don't count as numbers: 0123, +31, and strings that start with 16 or more digits.
     """
-    return bool(_FORMS[decimal].fullmatch(cell) and _DIGIT.search(cell) and not _CODE.match(cell))
+    return bool(_NUMBER_PATTERNS[decimal].fullmatch(cell) and _DIGIT.search(cell) and not _CODE.match(cell))
 
 
 def plain_number(cell: str, decimal: str) -> str:
     """Normalize a number to a decimal point and no thousands separators. Raises `ValueError` for other text."""
     text = _UNDERSCORE.sub("", cell.strip())
-    if not _FORMS[decimal].fullmatch(text):
+    if not _NUMBER_PATTERNS[decimal].fullmatch(text):
         raise ValueError(cell)
-    return text.translate(_PLAIN[decimal])
+    return text.translate(_NORMALIZATIONS[decimal])
 
 
 def read_float(cell: str, decimal: str = ".") -> float:
@@ -80,7 +81,7 @@ def read_float(cell: str, decimal: str = ".") -> float:
     number = float(text)
     if not math.isfinite(number):
         raise ValueError(cell)
-    if LARGEST_INT < abs(number) < _LONGEST_KEY and text.lstrip("+-").isdigit():
+    if LARGEST_INT < abs(number) < _INT64_LIMIT and text.lstrip("+-").isdigit():
         exact_int(int(text))
     return number
 
@@ -118,7 +119,7 @@ def loses_digits(number: int) -> bool:
     """
     if abs(number) <= LARGEST_INT:
         return False
-    return abs(number) >= _LONGEST_KEY or number not in {int(float(number)), int(Decimal(repr(float(number))))}
+    return abs(number) >= _INT64_LIMIT or number not in {int(float(number)), int(Decimal(repr(float(number))))}
 
 
 def decimal_mark(cell: str) -> str:
@@ -127,13 +128,15 @@ def decimal_mark(cell: str) -> str:
     Returns "?" for an ambiguous number such as 1.200. Returns "" if the cell has no mark or is not a number.
     """
     text = cell.strip()
-    if _TWO_MEANINGS.fullmatch(text):
+    if _AMBIGUOUS_NUMBER.fullmatch(text):
         return "?"
-    point, comma = (bool(_FORMS[mark].fullmatch(text)) for mark in ".,")
-    return "" if point == comma else "." if point else ","
+    point, comma = (bool(_NUMBER_PATTERNS[mark].fullmatch(text)) for mark in ".,")
+    if point == comma:
+        return ""
+    return "." if point else ","
 
 
-# Reads dates as databases, spreadsheets and people write them, unless they have two meanings.
+# Dates. An ambiguous date, such as 03/04/2024, is parsed only if the order of day and month is given.
 
 
 _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
@@ -146,8 +149,8 @@ That function accepts too much: it reads a Unix time as a day in 1711, and an of
 """
 
 _SHORT_DAY = re.compile(r"(\d\d?)([/.-])(\d\d?)\2(\d{4})", re.ASCII)
-_DAYS = ("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%d %b %Y", "%d %B %Y", "%b %d, %Y", "%B %d, %Y", "%d-%b-%Y")
-"""Other forms than ISO 8601. 03/04/2024 is not among them, because it can be in March or in April."""
+_DAY_FORMATS = ("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%d %b %Y", "%d %B %Y", "%b %d, %Y", "%B %d, %Y", "%d-%b-%Y")
+"""The accepted date formats besides ISO 8601. 03/04/2024 is left out, because it can be in March or in April."""
 
 
 def is_instant(text: str) -> bool:
@@ -197,7 +200,10 @@ def _read_parts(text: str, order: str | None) -> str:
         if not 1 <= int(hour) <= 12:
             raise ValueError(text)
         hour = str(int(hour) % 12 + (12 if half.upper() == "PM" else 0))
-    zone = "" if zone is None else "+00:00" if zone.isalpha() else zone
+    if zone is None:
+        zone = ""
+    elif zone.isalpha():  # Z, UTC or GMT
+        zone = "+00:00"
     fraction = f".{fraction[:6]:0<6}" if fraction else ""
     return _with_zone(datetime.datetime.fromisoformat(f"{day}T{hour:0>2}{minute}{second or ':00'}{fraction}{zone}"))
 
@@ -206,7 +212,7 @@ def _read_day(text: str, order: str | None) -> datetime.date:
     if order and (found := _SHORT_DAY.fullmatch(text)):
         day, month = (found[1], found[3]) if order == "dmy" else (found[3], found[1])
         return datetime.date(int(found[4]), int(month), int(day))
-    for form in _DAYS:
+    for form in _DAY_FORMATS:
         try:
             return datetime.datetime.strptime(text, form).date()  # noqa: DTZ007 - a day has no time zone
         except ValueError:

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.files.import_plan import ImportPlan
     from weaviate.types import JsonObject
 
-_NOT_ALLOWED = frozenset({403, 404, 405})
+_NOT_ALLOWED_STATUSES = frozenset({403, 404, 405})
 
 
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
@@ -40,8 +40,10 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
     new = plan.new_properties()
     definitions = {name: target.definition for name, target in new.items() if target.definition}
     needed = {name: item for name, item in definitions.items() if plan.needs_definition(name)}
-    class_name, vectors = plan.request.class_name, _vector_settings(plan)
-    if not (needed or (plan.definition is None and (vectors or plan.classes))):
+    class_name = plan.request.class_name
+    vectors = _vector_settings(plan)
+    needs_class = plan.definition is None and (vectors or plan.classes)
+    if not (needed or needs_class):
         return
     is_requested = plan.detects or (plan.classes and plan.definition is None)
     if not is_requested and (yield from _lacks_auto_schema(class_name, plan.request.tenant)):
@@ -50,22 +52,28 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
         return
     try:
         if plan.definition is None:
-            inferred: JsonObject = {"class": class_name, "properties": _unique(list(definitions.values())), **vectors}
-            if not vectors and UNNAMED in plan.vector_columns():
-                inferred |= yield from _vector_of_auto_schema()
-            if plan.request.tenant:
-                inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
+            inferred = yield from _inferred_class(plan, list(definitions.values()), vectors)
             yield from _create_classes(plan, inferred, say)
         yield from schema_calls.add_missing_properties(class_name, _unique(list(needed.values())))
     except UnexpectedStatusCodeException as error:
         is_optional = error.status_code == 422 and not is_requested
-        if error.status_code not in _NOT_ALLOWED and not is_optional:
+        if error.status_code not in _NOT_ALLOWED_STATUSES and not is_optional:
             raise
         if plan.definition is not None:
             plan.refused_index |= needed.keys() & set(plan.source.index)
         say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
     plan.use_class((yield from catalog.visible_class(class_name)))
     plan.decide()
+
+
+def _inferred_class(plan: ImportPlan, properties: Sequence[JsonObject], vectors: JsonObject) -> Flow[JsonObject]:
+    """Return the definition of a new class with these properties and vector settings."""
+    inferred: JsonObject = {"class": plan.request.class_name, "properties": _unique(properties), **vectors}
+    if not vectors and UNNAMED in plan.vector_columns():
+        inferred |= yield from _vector_of_auto_schema()
+    if plan.request.tenant:
+        inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
+    return inferred
 
 
 def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
@@ -77,7 +85,9 @@ def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L82-L117
     """
     item: JsonObject = {"class": class_name, "properties": {"autoSchemaCheck": [True, ""]}}
-    response = yield operations.objects_create.build(body=item | {"tenant": tenant} if tenant else item)
+    if tenant:
+        item["tenant"] = tenant
+    response = yield operations.objects_create.build(body=item)
     return response.status_code == 422 and is_not_in_schema(response.text)
 
 
@@ -96,7 +106,8 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
         first |= first.pop(UNNAMED)
     first |= named_vectors(first.pop(ALL_NAMED, None))
     named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
-    has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named  # exports have that one twice
+    # An export has the vector `default` twice: under its name, and as the unnamed vector.
+    has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named
     unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if has_unnamed else {}
     return {"vectorConfig": named, **unnamed} if named else {}
 
@@ -106,8 +117,10 @@ def _vector_of_auto_schema() -> Flow[JsonObject]:
 
     Servers after 1.39.0 create a named vector `default`. Older servers need no settings.
     """
-    names_it = release_numbers((yield from catalog.read_meta())["version"]) > (1, 39, 0)
-    return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}} if names_it else {}
+    meta = yield from catalog.read_meta()
+    if release_numbers(meta["version"]) > (1, 39, 0):
+        return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}}
+    return {}
 
 
 def _named_vector(first: Any) -> JsonObject:
@@ -129,21 +142,23 @@ def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note]
     Otherwise, it creates the class `inferred`.
     """
 
-    def of_server(name: str, text: str) -> None:
+    def report_adjustment(name: str, text: str) -> None:
         say(Note(f"{name}: the server {text}"))
 
     missing = list(plan.classes[:1])
     for item in plan.classes[1:]:
-        if not (yield from catalog.look_up_class(item["class"])).may_exist:
+        found = yield from catalog.look_up_class(item["class"])
+        if not found.may_exist:
             say(Note(f"{item['class']} is created too, without objects, because references lead to it"))
             missing.append(item)
-    classes = (yield from schema_calls.fitted_classes(missing, of_server)) if missing else [inferred]
+    classes = (yield from schema_calls.fitted_classes(missing, report_adjustment)) if missing else [inferred]
     for exported, item in zip(missing, classes, strict=False):
         for module in vectorizers(item):
             say(Note(f"{item['class']} gets the vectorizer {module} with the settings of the exported class"))
-        if strategy := section(exported, "replicationConfig").get("deletionStrategy"):  # for replicas that come later
+        # Keep the exported deletion strategy, for replicas that are added later.
+        if strategy := section(exported, "replicationConfig").get("deletionStrategy"):
             item.setdefault("replicationConfig", {"deletionStrategy": strategy})
-    yield from schema_calls.create_classes(classes, of_server)
+    yield from schema_calls.create_classes(classes, report_adjustment)
     if tenant := plan.request.tenant:
         for item in filter(has_tenants, classes):
             yield from _add_tenant(item["class"], tenant)

@@ -26,9 +26,12 @@ class DecimalMarks:
     """
 
     def __init__(self, source: Source, given: str | None, *, is_update: bool) -> None:
-        self._source, self._separator, self._given, self._is_update = source, source.separator, given, is_update
+        self._source = source
+        self._separator = source.separator
+        self._given = given
+        self._is_update = is_update
         self._marks: dict[str, str] = {}
-        self._shown: dict[CellSurvey, str] = {}
+        self._own_marks: dict[CellSurvey, str] = {}
         self._suggests_commas = False
         self.notes: dict[str, Note] = {}
 
@@ -47,11 +50,11 @@ class DecimalMarks:
                 _check_commas(column, columns)
                 column.keep_text()
         numbers = [column for column in columns if column.marks and column.is_number]
-        self._shown = {column: mark for column in numbers if (mark := self._own_mark(column))}
-        self._suggests_commas = "," in self._shown.values() or (self._separator == ";" and not has_points)
+        self._own_marks = {column: mark for column in numbers if (mark := self._own_mark(column))}
+        self._suggests_commas = "," in self._own_marks.values() or (self._separator == ";" and not has_points)
         for column in numbers:
-            if column in self._shown:
-                self._marks.setdefault(column.name, self._shown[column])
+            if column in self._own_marks:
+                self._marks.setdefault(column.name, self._own_marks[column])
             elif column.name not in self._marks and "?" in column.marks:
                 self._decide_unclear(column)
 
@@ -62,7 +65,8 @@ class DecimalMarks:
         """
         found = column.marks.keys() - {"?"}
         if len(found) == 2 and self._separator == ";":
-            (line, cell), (other_line, other) = column.marks["."], column.marks[","]
+            line, cell = column.marks["."]
+            other_line, other = column.marks[","]
             raise FileError(
                 f"{column.name} has a decimal point in line {line} ({cell}) and a decimal comma in line {other_line} "
                 f"({other}). Give the decimal mark of the file",
@@ -71,16 +75,20 @@ class DecimalMarks:
             )
         if len(found) == 2 and self._is_update:
             return None
-        return "." if "." in found else "," if found else None
+        if "." in found:
+            return "."
+        return "," if found else None
 
     def _decide_unclear(self, column: CellSurvey) -> None:
         """Choose the mark of a column with an ambiguous number such as 1.200, or raise `FileError` to ask the user."""
-        cell, quoted = column.marks["?"][1], column.quoted("?")
-        mark = None if len(column.marks) > 1 else self._mark_for(cell, is_int=column.is_int)
+        cell = column.marks["?"][1]
+        quoted = column.quoted("?")
+        mark = None if len(column.marks) > 1 else self._infer_mark(cell, is_int=column.is_int)
         if mark:
             self._marks[column.name] = mark
             self._note(column.name, cell, quoted, mark, is_int=column.is_int)
-        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
+        # An update from Python objects does not raise. Its callers expect the unreadable rows in `failed`, and the
+        # other rows to be updated.
         elif self._source.is_file or not self._is_update:
             raise FileError(
                 f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
@@ -89,16 +97,17 @@ class DecimalMarks:
                 "," if self._suggests_commas else ".",
             )
 
-    def _mark_for(self, cell: str, *, is_int: bool) -> str | None:
-        """Return the mark for a number with two meanings whose column shows none, or None if it is unclear."""
-        if self._is_update and self._source.is_stream:  # it reads no row ahead, so 1.250 may be followed by 12,5
+    def _infer_mark(self, cell: str, *, is_int: bool) -> str | None:
+        """Infer the decimal mark for an ambiguous number from the other columns and the separator, or return None."""
+        # An update does not read ahead in a stream, so 1.250 may still be followed by 12,5.
+        if self._is_update and self._source.is_stream:
             return None
         if mark := self._mark_of_other_columns(cell, is_int=is_int):
             return mark
         may_be_point = "." in cell and not self._suggests_commas
-        if self._is_update:  # commas between cells speak for a point, and exports are such files
+        if self._is_update:  # comma-separated files, which include exports, usually have decimal points
             return "." if may_be_point and self._separator == "," and not is_int else None
-        is_alone = is_int and not (self._shown or self._separator)  # as in Excel, whose number cells show no mark
+        is_alone = is_int and not (self._own_marks or self._separator)  # as in Excel, whose number cells show no mark
         return "." if may_be_point or is_alone else None
 
     def _mark_of_other_columns(self, cell: str, *, is_int: bool) -> str | None:
@@ -107,10 +116,10 @@ class DecimalMarks:
         The other columns alone are not enough, because 3,4 may be a list and 1.5 a version. So the separator, the data
         type or the cell must also support the mark.
         """
-        marks = set(self._shown.values())
+        marks = set(self._own_marks.values())
         if marks == {"."} and (is_int or self._separator != ";"):
             return "."
-        has_no_lists = any(not (other.is_new and other.may_be_lists) for other in self._shown)
+        has_no_lists = any(not (other.is_new and other.may_be_lists) for other in self._own_marks)
         is_confirmed = is_int or has_no_lists or "," in cell
         return "," if marks == {","} and self._separator != "," and is_confirmed else None
 
@@ -135,14 +144,17 @@ class DecimalMarks:
         mark = self._given or self._marks.get(name)
         if mark and not is_inner:
             return read if mark == "." else partial(read, decimal=mark)
-        find = self._mark_of_inner if is_inner else self._mark_of_unseen
+        find = self._mark_of_inner if is_inner else self._mark_of_unsurveyed
         is_int = data_type == "int"
         return lambda cell: read(cell, find(name, cell.strip(), is_int) if "." in cell or "," in cell else ".")
 
-    def _mark_of_unseen(self, name: str, cell: str, is_int: bool) -> str:
-        """Return the mark of a string in a column for which the survey found none."""
+    def _mark_of_unsurveyed(self, name: str, cell: str, is_int: bool) -> str:
+        """Return "." for a cell of a column whose decimal mark the survey did not find.
+
+        Raises `UnclearNumberError` if the cell has a decimal comma, or is ambiguous and a point can't be inferred.
+        """
         shown = decimal_mark(cell)
-        if shown == "," or (shown == "?" and self._mark_for(cell, is_int=is_int) != "."):
+        if shown == "," or (shown == "?" and self._infer_mark(cell, is_int=is_int) != "."):
             raise UnclearNumberError(cell)
         if shown == "?":
             self._note(name, cell, cell, ".", is_int=is_int)

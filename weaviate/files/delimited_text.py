@@ -28,12 +28,12 @@ _SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 _DAY_OR_LABEL = re.compile(r"\d+[./-]\d+[./-]\d+|: \S")
 """Matches a date or a label such as "Report: sales". These occur in title lines, but not in column names."""
 
-_EVEN = 0.75
-"""The share of lines that have the same width in a table. Others may be a footer, or broken."""
+_MIN_EVEN_SHARE = 0.75
+"""The minimum share of a table's lines that have the same number of cells. The rest may be a footer, or malformed."""
 
-_REGULAR = 0.95
-_SURE_SEPARATORS = 6
-"""So many separators in lines of equal width are no accident of a single column: 3 lines of 3 cells, or 6 of 2."""
+_MIN_REGULAR_SHARE = 0.95
+_MIN_SEPARATORS = 6
+"""The number of separators in lines of equal width that rules out a single column: 3 lines of 3 cells, or 6 of 2."""
 
 _SAMPLED_LINES = 200
 _SAMPLED_CHARACTERS = 2**22
@@ -58,25 +58,34 @@ def find_layout(text: InputText, options: FileOptions, properties: Collection[st
 
     `properties` are the property names of the class. They help to distinguish a header from a title line.
     """
-    separator, skip_lines, columns = options.get("separator"), options.get("skip_lines"), options.get("columns")
+    separator = options.get("separator")
+    skip_lines = options.get("skip_lines")
+    columns = options.get("columns")
     if separator is not None and (len(separator) != 1 or separator in '"\r\n'):
         raise FileError(f"the separator must be one character, {separator!r} was given. Example", "separator", ";")
-    skipped, has_quotes = skip_lines or 0, options.get("quoting") is not False
+    skipped = skip_lines or 0
+    has_quotes = options.get("quoting") is not False
     lines = _sample(text, skipped)
-    if not skipped and lines and (match := _SEPARATOR_LINE.fullmatch(lines[0].removeprefix("\ufeff"))):
-        skipped, separator, lines = 1, separator or match[1], lines[1:]
+    if not skipped and lines:
+        declared = _SEPARATOR_LINE.fullmatch(lines[0].removeprefix("\ufeff"))  # Excel's "sep=;"
+        if declared:
+            skipped = 1
+            separator = separator or declared[1]
+            lines = lines[1:]
     if columns:
-        separator = separator or (_separator(lines) if len(columns) > 1 else ",")
+        separator = separator or (_detect_separator(lines) if len(columns) > 1 else ",")
         return Layout(skipped, separator, Header(0, list(columns)), has_quotes)
-    is_given, notes = skip_lines is not None, list[Note]()
+    is_given = skip_lines is not None
+    notes = list[Note]()
     if separator is None:
-        separator = _separator(lines)
+        separator = _detect_separator(lines)
         if _has_one_column(lines, separator, properties, is_given=is_given):
             text_of_note = (
                 f"the file is read as one column. If it has a title above columns with {separator!r} between them"
             )
             notes = [] if is_given else [Note(text_of_note, "skip_lines", 1)]
-            separator, is_given = ",", True
+            separator = ","
+            is_given = True
     rows = _sampled_rows(lines, separator, has_quotes=has_quotes)
     header = find_header(rows, options.get("rename") or {}, is_given=is_given)
     if header is None:
@@ -107,10 +116,12 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
     wide = [row for row in rows if len(row[1]) > 1]
     if not wide or len(rows[0][1]) > 1:
         return False
-    (first, (name,)), (second, names) = rows[0], wide[0]
+    first, (name,) = rows[0]
+    second, names = wide[0]
     known = set(map(name_key, properties))
     is_known_table = known.issuperset(map(name_key, names))
-    is_narrow = len(wide) * 2 < len(rows) - 1 > 3 and not name.startswith("# ")
+    rows_below = len(rows) - 1
+    is_narrow = len(wide) * 2 < rows_below and rows_below > 3 and not name.startswith("# ")
     if is_given or (not is_known_table and (name_key(name) in known or is_narrow)):
         return True
     if is_known_table or _is_title(name, lines[first : second - 1], wide):
@@ -118,9 +129,10 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
     widths = [len(cells) for line, cells in rows if line >= second]
     if _is_regular_table(wide, len(widths)):
         return False
-    if widths.count(len(names)) < _EVEN * len(widths) or (separator in ";|" and PROPERTY_NAME.fullmatch(name)):
+    is_uneven = widths.count(len(names)) < _MIN_EVEN_SHARE * len(widths)
+    if is_uneven or (separator in ";|" and PROPERTY_NAME.fullmatch(name)):
         return True
-    # Programs write no bare commas or tabs into cells. People do, with a space: Smith, John.
+    # Programs don't write unquoted commas or tabs into cells. People do, but with a space: Smith, John.
     if (separator in ",\t" and not names[1].startswith(" ")) or _DAY_OR_LABEL.search(name):
         return False
     raise FileError(
@@ -138,7 +150,8 @@ def _is_regular_table(wide: Sequence[Line], lines: int) -> bool:
     """
     names = wide[0][1]
     even = [cells for _, cells in wide if len(cells) == len(names)]
-    if len(even) < _REGULAR * lines or len(even) * (len(names) - 1) < _SURE_SEPARATORS or names[1].startswith(" "):
+    separators = len(even) * (len(names) - 1)
+    if len(even) < _MIN_REGULAR_SHARE * lines or separators < _MIN_SEPARATORS or names[1].startswith(" "):
         return False
     return all(property_name(name) and name not in cells for name, *cells in zip(*even, strict=True))
 
@@ -166,7 +179,8 @@ def settle_quoting(text: InputText, layout: Layout) -> Layout:
     is valid both with and without quoting, but has different rows.
     """
     tabs = len(layout.header.names) - 1
-    opened = broken = 0
+    opened = 0  # the first line on which CSV quoting fails or leaves a quote open
+    broken = 0  # the line with an error that no later line can fix
     is_open = False
     for line in islice(text, layout.skipped, None):
         if line.count("\t") != tabs and (is_open or line.strip()):
@@ -177,7 +191,8 @@ def settle_quoting(text: InputText, layout: Layout) -> Layout:
                 is_open = False
             except _csv().Error as error:
                 is_open = "unexpected end" in str(error)
-                opened, broken = opened or text.line, 0 if is_open else text.line
+                opened = opened or text.line
+                broken = 0 if is_open else text.line
             if text.line == layout.header.line and line.startswith('"'):
                 return layout
     if broken or is_open:
@@ -192,8 +207,12 @@ def settle_quoting(text: InputText, layout: Layout) -> Layout:
     return layout
 
 
-def _separator(lines: list[str]) -> str:
-    """Return the separator of the first line, or if the other lines have fewer or more of them, that of most lines."""
+def _detect_separator(lines: list[str]) -> str:
+    """Detect the separator of a CSV file.
+
+    The most frequent separator of the first line wins if it splits all lines into the same number of cells. Otherwise,
+    the separator that gives the most rows of equal width wins.
+    """
     first = max(_SEPARATORS, key=lines[0].count) if lines else ","
     found = {separator: _sampled_rows(lines, separator) for separator in _SEPARATORS}
     widths = {len(cells) for _, cells in found[first]}
@@ -260,14 +279,18 @@ def delimited_rows(lines: Iterable[str], layout: Layout) -> Iterator[tuple[int, 
         except StopIteration:
             return
         except _csv().Error as error:
-            yield line, _broken(error, line, layout.skipped + reader.line_num)
+            yield line, _record_error(error, line, layout.skipped + reader.line_num)
         else:
             if cells and not is_header:
                 yield line, cells
             is_header = False
 
 
-def _broken(error: Exception, first: int, last: int) -> RecordError:
+def _record_error(error: Exception, first: int, last: int) -> RecordError:
+    """Return a `RecordError` for a CSV error in the lines `first` to `last`.
+
+    Raises `FileError` if a cell is longer than the limit.
+    """
     reason = str(error)
     if "field limit" in reason:
         raise FileError(

@@ -53,11 +53,12 @@ def needed_classes(classes: Sequence[JsonObject], class_name: str) -> list[JsonO
 
 def _with_referred(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> list[JsonObject]:
     """Return a class, followed by the classes that it refers to directly or indirectly."""
-    classes, names = [definition], {definition["class"]}
+    classes = [definition]
+    names = {definition["class"]}
     for item in classes:
         targets = referred_classes(item) - names
         names |= targets
-        classes.extend(filter(None, map(find, sorted(targets))))  # they are visited too
+        classes.extend(filter(None, map(find, sorted(targets))))  # the loop also visits the appended classes
     return classes
 
 
@@ -102,15 +103,16 @@ def adapted(
     exported = classes[0]["class"]
     found: list[JsonObject] = []
     for item in [classes[0], *(other for other in classes[1:] if other["class"] != class_name)]:
+        is_imported_class = not found
         properties = [
             each
             | {
-                "name": name if found else renamed.get(name, name),
+                "name": renamed.get(name, name) if is_imported_class else name,
                 "dataType": [class_name if kind == exported else kind for kind in each["dataType"]],
             }
             for name, each in properties_by_name(item).items()
         ]
-        definition = item | {"class": item["class"] if found else class_name, "properties": properties}
+        definition = item | {"class": class_name if is_imported_class else item["class"], "properties": properties}
         if tenant is None and has_tenants(item):
             definition = omit(definition, "multiTenancyConfig")
         elif tenant is not None and not has_tenants(classes[0]):
@@ -129,5 +131,6 @@ def without_hash(value: str) -> str | None:
 
 def retargeted(references: list[Any], exported: str, class_name: str) -> list[Any]:
     """Rewrite the beacons that point to the class `exported`, so that they point to the class `class_name`."""
-    old, new = f"/{exported}/", f"/{class_name}/"
+    old = f"/{exported}/"
+    new = f"/{class_name}/"
     return [{"beacon": item["beacon"].replace(old, new)} if is_object(item) else item for item in references]

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
 
-# Notes about a file, each with the option that settles it.
+# Notes and errors about a file. Each can suggest an option that solves the problem.
 
 
 @dataclass(frozen=True)
@@ -40,7 +40,8 @@ class Note:
         """Return the message with its option written as a command-line flag, such as `--skip-lines 1`."""
         if not self.option:
             return self.text
-        flag = f"--{'no-' if self.value is False else ''}{self.option.replace('_', '-')}"
+        prefix = "--no-" if self.value is False else "--"
+        flag = prefix + self.option.replace("_", "-")
         if is_mapping(self.value):
             pairs = self.value.items()
             flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
@@ -70,7 +71,7 @@ class RecordError(ValueError):
         self.content = content
 
 
-# Accounts for the rows of an import: each is stored, failed, skipped, or replaced by a later one.
+# Row counts. Each row is stored, failed, skipped, or replaced by a later row.
 
 
 LISTED_SKIPS = 1000
@@ -78,7 +79,7 @@ LISTED_SKIPS = 1000
 
 _SAMPLED_KEYS = 100
 _HASH = Struct("q")
-_ONCE = (1).to_bytes(4)
+_COUNT_OF_ONE = (1).to_bytes(4)
 
 
 class UuidCounter(Protocol):
@@ -99,16 +100,19 @@ class CompactCounter:
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
         """Add `step` to the count of each uuid, and return the previous counts. A step of 0 only reads them."""
         counts: list[int] = []
-        buckets, pack = self._buckets, _HASH.pack
+        buckets = self._buckets
+        pack = _HASH.pack
+        # A bucket is a sequence of entries: 8 bytes of hash, then 4 bytes of count.
         for uuid in uuids:
-            number, key = hash(uuid) & 0xFFFF, pack(hash(f"{uuid}."))
+            number = hash(uuid) & 0xFFFF
+            key = pack(hash(f"{uuid}."))
             before, found, after = buckets[number].partition(key)
             if found or step != 1:
                 counts.append(int.from_bytes(after[:4]))
                 buckets[number] = before + key + max(0, counts[-1] + step).to_bytes(4) + after[4:]
             else:
                 counts.append(0)
-                buckets[number] = before + key + _ONCE
+                buckets[number] = before + key + _COUNT_OF_ONE
         return counts
 
 
@@ -192,10 +196,11 @@ class Tally:
         lines: dict[str, list[str]] = {}
         for line, reason in self.skipped_rows:
             lines.setdefault(reason, []).append(str(line))
-        remarks = [
-            f"skipped line{'s' * (len(some) > 1)} {', '.join(some[:5])}{' and more' * (len(some) > 5)}: {reason}"
-            for reason, some in lines.items()
-        ]
+        remarks: list[str] = []
+        for reason, numbers in lines.items():
+            noun = "lines" if len(numbers) > 1 else "line"
+            more = " and more" if len(numbers) > 5 else ""
+            remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
         if self.without_key:
             remarks.append(
                 f"rows whose key is empty, which got a random uuid and are stored again by each import: "

@@ -34,7 +34,7 @@ _READ_AT_ONCE = 2**16
 _CHUNKS_AHEAD = 64
 _GZIP = b"\x1f\x8b"
 _ZIP = b"PK\x03\x04"
-_MARKS = (
+_BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF32_LE, "utf-32"),
     (codecs.BOM_UTF32_BE, "utf-32"),
@@ -121,15 +121,18 @@ class _PipedInput(InputFile):
 
     def open(self) -> Bytes:
         """Return a stream of all of standard input, including the lines that the survey saw."""
-        return io.BufferedReader(_Chunks(self._start, self._chunks, is_complete=not self.is_cut))
+        return io.BufferedReader(_QueueStream(self._start, self._chunks, is_complete=not self.is_cut))
 
     @cached_property
     def _start(self) -> bytes:
         """Read and cache the first lines for the survey. The timeout does not apply until one line is complete."""
-        found, lines, end = bytearray(), 0, 0.0
+        found = bytearray()
+        lines = 0
+        end = 0.0
         while lines < _SURVEYED_LINES and len(found) <= LONGEST_LINE:
             try:
-                chunk = take_from(self._chunks, max(0.0, end - time.monotonic()) if lines else None)
+                timeout = max(0.0, end - time.monotonic()) if lines else None
+                chunk = take_from(self._chunks, timeout)
             except Empty:
                 break
             if not chunk:
@@ -141,8 +144,8 @@ class _PipedInput(InputFile):
         return bytes(found)
 
 
-class _Chunks(io.RawIOBase):
-    """A stream of what a queue delivers, until it delivers nothing."""
+class _QueueStream(io.RawIOBase):
+    """A binary stream that returns `start`, then the chunks from a queue. An empty chunk ends the stream."""
 
     def __init__(self, start: bytes, chunks: Queue[bytes], *, is_complete: bool) -> None:
         self._rest = memoryview(start)
@@ -163,9 +166,13 @@ class _Chunks(io.RawIOBase):
         return size
 
 
-def _without_mark(start: bytes) -> str:
-    """Return the encoding of a text. Only UTF-16 has a NUL beside each of the first letters."""
-    even, odd = start[::2], start[1::2]
+def _guess_encoding(start: bytes) -> str:
+    """Guess the encoding of a text without a byte-order mark from its first four bytes.
+
+    The result is UTF-16 if every second byte is NUL, and UTF-8 otherwise.
+    """
+    even = start[::2]
+    odd = start[1::2]
     if len(start) == 4 and b"\0\0" in {even, odd} and even != odd:
         return "utf-16-le" if odd == b"\0\0" else "utf-16-be"
     return "utf-8"
@@ -180,7 +187,8 @@ class InputText:
 
     def __init__(self, file: Bytes, encoding: str | None, *, is_strict: bool) -> None:
         start = file.peek(4)
-        name = next((name for mark, name in _MARKS if start.startswith(mark)), encoding or _without_mark(start[:4]))
+        fallback = encoding or _guess_encoding(start[:4])
+        name = next((name for mark, name in _BYTE_ORDER_MARKS if start.startswith(mark)), fallback)
         try:
             self._text = io.TextIOWrapper(cast("Any", file), name, "surrogateescape", newline="")
         except LookupError:

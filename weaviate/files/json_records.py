@@ -31,8 +31,8 @@ _READ_AT_ONCE = 2**20
 _NEAR_THE_END = 16
 """A parse error within this many characters of the buffer's end may only mean that the item is incomplete."""
 
-_NEXT = re.compile(r"[^\s,;\ufeff]")
-_CONTINUES = re.compile(r"\{(.*[{\[,])?\s*")
+_NEXT_TOKEN = re.compile(r"[^\s,;\ufeff]")
+_UNFINISHED_OBJECT = re.compile(r"\{(.*[{\[,])?\s*")
 _HUGE = 2.0**63
 _ENVELOPES = frozenset({"data", "hits", "items", "objects", "records", "results", "rows", "value"})
 
@@ -46,7 +46,7 @@ def json_records(text: InputText, rows_key: str | None, *, is_cut: bool) -> Reco
     path = rows_key.split(".") if rows_key and rows_key != WHOLE else []
     start = text.first_character()
     first = start if path or start == "[" else start + next(text, "")
-    if path or start == "[" or _CONTINUES.fullmatch(first):
+    if path or start == "[" or _UNFINISHED_OBJECT.fullmatch(first):
         try:
             yield from _Cursor(text, first).documents(path)
         except _EndOfTextError:
@@ -71,9 +71,11 @@ class _Cursor:
     """A streaming parser for JSON text. It decodes list items one at a time, so memory does not grow with the list."""
 
     def __init__(self, text: InputText, start: str) -> None:
-        self._text, self._buffer, self._at = text, start, 0
+        self._text = text
+        self._buffer = start
+        self._position = 0
         self._line = text.line + 1 - start.count("\n")
-        self._decoder = json.JSONDecoder(parse_constant=_constant)
+        self._decoder = json.JSONDecoder(parse_constant=_parse_constant)
 
     def documents(self, path: Sequence[str]) -> Records:
         """Yield the rows under the keys `path` in each top-level JSON value of the text."""
@@ -83,20 +85,22 @@ class _Cursor:
     def _rows(self, path: Sequence[str]) -> Records:
         """Yield the rows of the next value, which is a list or a single object, following the keys in `path`."""
         if self._peek() == "[":
-            self._at += 1
+            self._position += 1
             while self._peek() != "]":
                 if path:
-                    yield from self._under(path)
+                    yield from self._rows_under_key(path)
                 else:
                     yield self._line, _as_object(self._value())
-            self._at += 1
+            self._position += 1
         elif path:
-            yield from self._under(path)
+            yield from self._rows_under_key(path)
         else:
             yield self._line, _as_object(self._value())
 
-    def _under(self, path: Sequence[str]) -> Records:
-        line, keys = self._line, list[str]()
+    def _rows_under_key(self, path: Sequence[str]) -> Records:
+        """Yield the rows under the key `path[0]` of the next object. Raises `FileError` if the key is missing."""
+        line = self._line
+        keys = list[str]()
         self._expect("{")
         while self._peek() != "}":
             keys.append(str(self._value()))
@@ -106,7 +110,7 @@ class _Cursor:
                 yield from self._rows(path[1:])
             else:
                 self._value()
-        self._at += 1
+        self._position += 1
         if path[0] not in keys:
             raise FileError(f"the object in line {line} has no key {path[0]!r}, it has {', '.join(keys[:20])}")
 
@@ -114,7 +118,7 @@ class _Cursor:
         if (found := self._peek()) != character:
             kind = FileError if found else _EndOfTextError
             raise kind(f"the JSON in line {self._line} can't be read: expected {character}")
-        self._at += 1
+        self._position += 1
 
     def _peek(self) -> str:
         """Skip whitespace, commas and semicolons, and return the next character without consuming it.
@@ -122,27 +126,28 @@ class _Cursor:
         Returns "" at the end of the text.
         """
         while True:
-            found = _NEXT.search(self._buffer, self._at)
+            found = _NEXT_TOKEN.search(self._buffer, self._position)
             end = found.start() if found else len(self._buffer)
-            self._line += self._buffer.count("\n", self._at, end)
-            self._at = end
+            self._line += self._buffer.count("\n", self._position, end)
+            self._position = end
             if found or not self._read_more():
                 return found[0] if found else ""
 
     def _read_more(self) -> bool:
         """Append more text to the buffer. Return False at the end of the text."""
-        left = len(self._buffer) - self._at
+        left = len(self._buffer) - self._position
         if left > LONGEST_LINE:
             raise FileError(f"the JSON that starts in line {self._line} has more than {LONGEST_LINE:,} characters")
         if more := self._text.read(min(max(_READ_AT_ONCE, left), LONGEST_LINE + 1 - left)):
-            self._buffer, self._at = self._buffer[self._at :] + more, 0
+            self._buffer = self._buffer[self._position :] + more
+            self._position = 0
         return bool(more)
 
     def _value(self) -> Any:
         """Decode and consume the next JSON value, reading more text if the value is incomplete."""
         while True:
             try:
-                item, end = self._decoder.raw_decode(self._buffer, self._at)
+                item, end = self._decoder.raw_decode(self._buffer, self._position)
             except (ValueError, RecursionError) as error:
                 may_continue = _may_continue(error, self._buffer)
                 if may_continue and self._read_more():
@@ -150,11 +155,15 @@ class _Cursor:
                 reason = "nested too deeply" if isinstance(error, RecursionError) else getattr(error, "msg", error)
                 kind = _EndOfTextError if may_continue else FileError
                 raise kind(f"the JSON that starts in line {self._line} can't be read: {reason}") from None
+            # A number at the end of the buffer may have more digits.
             if type(item) in {int, float} and end > len(self._buffer) - _NEAR_THE_END and self._read_more():
                 continue
-            start, self._at = self._at, end
+            start = self._position
+            self._position = end
             self._line += self._buffer.count("\n", start, end)
-            return item if self._buffer.find('"$', start, end) < 0 else _parse_slowly(self._buffer[start:end])
+            if self._buffer.find('"$', start, end) < 0:
+                return item
+            return _parse_slowly(self._buffer[start:end])  # it may contain MongoDB's Extended JSON
 
 
 def _may_continue(error: Exception, buffer: str) -> bool:
@@ -168,7 +177,8 @@ def _read_line(line: str) -> Any:
     """Parse a JSON line. Returns a `RecordError` if it is invalid."""
     try:
         item = _parse(line)
-        return _parse(item) if isinstance(item, str) else item  # a line that was no JSON, in a list of failed objects
+        # A file of failed objects has each invalid line as a JSON string, which the user may have corrected.
+        return _parse(item) if isinstance(item, str) else item
     except (ValueError, RecursionError) as error:
         return RecordError(f"not JSON: {error}", line)
 
@@ -197,21 +207,27 @@ def _has_huge_float(item: Any) -> bool:
     Lists that start with a fraction, such as vectors, are not searched.
     """
     kind = item.__class__
-    if kind is not dict and (kind is not list or (item and item[0].__class__ is float and not item[0].is_integer())):
-        return False
+    if kind is not dict:
+        if kind is not list:
+            return False
+        if item and item[0].__class__ is float and not item[0].is_integer():
+            return False
     for value in item.values() if kind is dict else item:
         kind = value.__class__
-        if abs(value) >= _HUGE if kind is float else (kind is dict or kind is list) and _has_huge_float(value):
+        if kind is float:
+            if abs(value) >= _HUGE:
+                return True
+        elif (kind is dict or kind is list) and _has_huge_float(value):
             return True
     return False
 
 
 def _parse_slowly(text: str) -> Any:
     """Parse JSON with the `json` module. NaN becomes None, and MongoDB's Extended JSON becomes plain values."""
-    return json.loads(text, parse_constant=_constant, object_hook=_from_mongodb)
+    return json.loads(text, parse_constant=_parse_constant, object_hook=_from_mongodb)
 
 
-def _constant(name: str) -> float | None:
+def _parse_constant(name: str) -> float | None:
     return None if name == "NaN" else float(name)
 
 
@@ -227,7 +243,7 @@ def _from_mongodb(item: JsonObject) -> Any:
         if name in {"$numberInt", "$numberLong"}:
             return int(value)
         if name in {"$numberDouble", "$numberDecimal"}:
-            return _constant(value)
+            return _parse_constant(value)
         if name == "$date" and isinstance(value, int):
             return (datetime(1970, 1, 1, tzinfo=UTC) + timedelta(milliseconds=value)).isoformat()
     except (ValueError, TypeError, OverflowError):

@@ -54,10 +54,13 @@ class KeptVectors:
     """
 
     def __init__(self, class_name: str, definition: JsonObject | None) -> None:
-        self._name, self._definition = class_name, definition or {}
+        self._name = class_name
+        self._definition = definition or {}
         self._properties = properties_by_name(self._definition)
         vectors = vectors_by_name(self._definition).items()
-        self.computed = {name: it for name, it in vectors if module_of(it) not in {"none", "ref2vec-centroid"}}
+        self.computed = {
+            name: settings for name, settings in vectors if module_of(settings) not in {"none", "ref2vec-centroid"}
+        }
         self._can_read = True
         self._warned: set[str] = set()
 
@@ -74,7 +77,7 @@ class KeptVectors:
         values: JsonObject = body["properties"]
         if not self._definition and ("tenant" in body or any(value is None for value in values.values())):
             self.stop_reading()
-        for vector in self._open(body):
+        for vector in self._left_to_server(body):
             listed = module_settings(self.computed[vector]).get("properties") or ()
             for name, value in values.items():
                 is_unseen = value is None or (name in listed and "tenant" not in body)
@@ -99,7 +102,8 @@ class KeptVectors:
         consistency level. Raises `ReadRefusedError` if the first read returns 403.
         """
         try:
-            stored = (yield from _read(body, level)) if self._can_read and self._misleads_server(body) else None
+            needs_read = self._can_read and self._needs_workaround(body)
+            stored = (yield from _read(body, level)) if needs_read else None
         except UnexpectedStatusCodeException as error:
             if error.status_code == 403:
                 raise ReadRefusedError from error
@@ -107,17 +111,20 @@ class KeptVectors:
         if stored is None:
             yield from update_object(body, references, level, typed)
             return
-        values, open_vectors = body["properties"], self._open(body)
+        values = body["properties"]
+        server_vectors = self._left_to_server(body)
         changed = self._changed(values, stored)
-        stale = {each for each in open_vectors if any(self._is_source(name, values[name], each) for name in changed)}
-        kept = {name: vector for name, vector in vectors_of(stored).items() if name in open_vectors - stale}
+        stale = {each for each in server_vectors if any(self._is_source(name, values[name], each) for name in changed)}
+        kept = {name: vector for name, vector in vectors_of(stored).items() if name in server_vectors - stale}
         removed = [name for name in changed if values[name] is None and self._data_type(name) in _TEXTS]
         after = section(stored, "properties") | values
-        blanks = {name: self._blank(name, stale, after) for name in removed if stale}
+        blanks = {name: self._placeholder(name, stale, after) for name in removed if stale}
         first = body | {"properties": values | blanks} | vector_fields(kept | vectors_of(body))
         yield from update_object(first, references, level, None if blanks else typed)
         if blanks:
-            vectors = vector_fields(vectors_of((yield from _read(body, level)) or {}))
+            # Remove the texts, and send the new vectors along so that the server keeps them.
+            patched = yield from _read(body, level)
+            vectors = vector_fields(vectors_of(patched or {}))
             rest = omit(body, "vector", "vectors") | {"properties": dict.fromkeys(blanks)}
             yield from update_object(rest | vectors, {}, level, typed)
 
@@ -126,11 +133,12 @@ class KeptVectors:
         changed = self._changed(values, stored)
         return any(self._is_source(name, values[name], vector) for name in changed for vector in self.computed)
 
-    def _blank(self, name: str, vectors: Collection[str], after: JsonObject) -> Any:
-        """Return the value that takes a removed text out of vectors.
+    def _placeholder(self, name: str, vectors: Collection[str], after: JsonObject) -> Any:
+        """Return a placeholder to write to the text property `name` before removing it, to recompute `vectors`.
 
-        Without any text, a server keeps the old vector or its provider refuses. Then the name of the class stands in,
-        as it does for new objects.
+        The placeholder is normally an empty string or list. If a vector would have no source text left, the server
+        keeps the old vector, or the model provider rejects the request. The placeholder is then the class name, which
+        the server also uses for new objects without text. `after` holds the object's properties after the patch.
         """
         is_last = any(
             self._is_source(name, None, vector)
@@ -138,21 +146,27 @@ class KeptVectors:
             and not any(value and self._is_source(other, value, vector) for other, value in after.items())
             for vector in vectors
         )
-        texts = [self._name] * is_last
+        texts = [self._name] if is_last else []
         return texts if self._data_type(name).endswith("[]") else "".join(texts)
 
-    def _open(self, body: JsonObject) -> set[str]:
-        """Return the computed vectors that a patch does not bring."""
+    def _left_to_server(self, body: JsonObject) -> set[str]:
+        """Return the names of the computed vectors that the patch `body` does not supply, and leaves to the server."""
         given = vectors_of(body).keys()
-        is_alias = UNNAMED in given and len(vectors_by_name(self._definition)) == 1  # for the only named vector
-        return set() if is_alias or not (given or body["properties"]) else self.computed.keys() - given
+        # The unnamed vector of a patch stands for the only named vector of a class.
+        supplies_only_vector = UNNAMED in given and len(vectors_by_name(self._definition)) == 1
+        if supplies_only_vector or not (given or body["properties"]):
+            return set()
+        return self.computed.keys() - given
 
-    def _misleads_server(self, body: JsonObject) -> bool:
-        for vector in self._open(body):
-            sees_all_texts = vector != UNNAMED or bool(self._listed(vector))
+    def _needs_workaround(self, body: JsonObject) -> bool:
+        """Return True if a patch triggers a server bug that recomputes a vector needlessly or leaves it stale."""
+        for vector in self._left_to_server(body):
+            sees_all_texts = vector != UNNAMED or bool(self._listed_sources(vector))
             for name, value in body["properties"].items():
-                is_source = self._is_source(name, value, vector)
-                if value is None if is_source else sees_all_texts and self._is_text(name, value):
+                if self._is_source(name, value, vector):
+                    if value is None:  # the removed text would stay in the vector
+                        return True
+                elif sees_all_texts and self._is_text(name, value):  # an unrelated text would cause a new vector
                     return True
             if "tenant" in body:
                 return True
@@ -165,8 +179,8 @@ class KeptVectors:
         unequal = differences(wanted, found, self._definition) & values.keys()
         return {name for name in unequal if values[name] is not None or found.properties.get(name) not in ("", [])}
 
-    def _listed(self, vector: str) -> list[str]:
-        """Return the source properties of a vector, or the fields of a multimodal one."""
+    def _listed_sources(self, vector: str) -> list[str]:
+        """Return the source properties that a vector's settings list, including the fields of multimodal models."""
         settings = module_settings(self.computed[vector]).items()
         return [
             name for key, names in settings if key == "properties" or key.endswith("Fields") for name in names or ()
@@ -174,7 +188,7 @@ class KeptVectors:
 
     def _is_source(self, name: str, value: Any, vector: str) -> bool:
         """Return True if the property `name` is an input of the vectorizer of `vector`."""
-        if listed := self._listed(vector):
+        if listed := self._listed_sources(vector):
             return name in listed
         settings = section(section(self._properties.get(name, {}), "moduleConfig"), module_of(self.computed[vector]))
         return self._is_text(name, value) and not settings.get("skip")

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from weaviate.files.row_reader import Destination, ReadPart
 
 _SAMPLED_OBJECTS = 20
-_WHOLE = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
+_WHOLE_NUMBER = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
 
 
 class KeySpellings:
@@ -45,7 +45,8 @@ class KeySpellings:
 
     def __init__(self, destination: Destination, say: Callable[[Note], None]) -> None:
         plan = destination.plan
-        self._destination, self._say = destination, say
+        self._destination = destination
+        self._say = say
         self._column = plan.names.uuid or ""
         self._property = plan.names.property_of(self._column) if self._column else None
         known = plan.properties.get(self._property or "")
@@ -60,8 +61,11 @@ class KeySpellings:
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
-            if not self._column or (yield from self._read_sample(connection)):
-                yield from self._read_names()
+            if self._column:
+                may_have_objects = yield from self._read_sample(connection)
+                if not may_have_objects:
+                    return
+            yield from self._read_names()
         except WeaviateBaseError as error:
             if not is_unanswerable(error):
                 raise
@@ -69,8 +73,13 @@ class KeySpellings:
 
     def unseen_uuid(self) -> str | None:
         """Return a uuid that a sampled object would have under another spelling, or None if there is only one."""
-        spelled = ((uuid, self._derived(key, self._forms)) for uuid, key in self.sample)
-        return next((other for uuid, uuids in spelled if len(uuids) > 1 for other in uuids if other != uuid), None)
+        for uuid, key in self.sample:
+            candidates = self._derived(key, self._forms)
+            if len(candidates) > 1:
+                for other in candidates:
+                    if other != uuid:
+                        return other
+        return None
 
     def keep_seen(self) -> None:
         """Drop the spellings that no sampled object uses, to save requests if uuids can't be looked up in bulk."""
@@ -81,7 +90,8 @@ class KeySpellings:
 
     def _read_names(self) -> Flow[None]:
         """Read the aliases of the class, and list each combination of a class name and a number format to try."""
-        name, definition = self._destination.class_name, self._destination.plan.definition
+        name = self._destination.class_name
+        definition = self._destination.plan.definition
         aliases: dict[str, str] = {}
         try:
             aliases = yield from read_aliases(FIRST_WITH_ALIASES)
@@ -94,7 +104,8 @@ class KeySpellings:
 
     def _read_sample(self, connection: BaseConnection) -> Flow[bool]:
         """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
-        name, tenant = self._destination.class_name, self._destination.tenant
+        name = self._destination.class_name
+        tenant = self._destination.tenant
         pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, [self._property or ""])
         try:
             objects = yield from pager.page("")
@@ -125,7 +136,7 @@ class KeySpellings:
         Only whole numbers have both spellings. In a text property, "1" and "1.0" are different keys.
         """
         is_number = not isinstance(key, str) or self._data_type in NUMBER_TYPES
-        if is_number and (whole := _WHOLE.fullmatch(str(key))):
+        if is_number and (whole := _WHOLE_NUMBER.fullmatch(str(key))):
             return [derived_uuid(f"{whole[1]}.0" if as_float else whole[1], name) for name, as_float in forms]
         return [derived_uuid(key, name) for name, as_float in forms if not as_float]
 
@@ -137,21 +148,24 @@ class KeySpellings:
         sampled = {uuid for uuid, _ in self.sample}
         stored = {self._comparable(key): uuid for uuid, key in self.sample}
         rows = list(self._keys([read for read in parts if read.destination is self._destination]))
-        met = {
+        matched = {
             stored[key]: [uuid, *self.uuids_of(given)]
             for given, value, uuid in rows
             if (key := self._comparable(value)) in stored
         }
-        suspects = dict(met)
-        # A stored date, or the number 7 for "007", does not tell how the rows spell it.
+        suspects = dict(matched)
+        # Check all sampled objects only if stored keys give the same uuids as the rows. A stored date, or the number 7
+        # for "007", does not show how the rows spell the key.
         if all(set(self.uuids_of(given)) & set(self.uuids_of(value)) for given, value, _ in rows):
-            suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample} | met
+            suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample} | matched
         suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
-        lost = [(uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])]
-        if rows and (any(uuid in met for uuid, _ in lost) or 2 * len(lost) > len(self.sample)):
+        unreachable = [
+            (uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])
+        ]
+        if rows and (any(uuid in matched for uuid, _ in unreachable) or 2 * len(unreachable) > len(self.sample)):
             items: list[object] = [item for read in parts for item in read.part.items[:1]]
-            return self._warning(*lost[0], items[0] if items else dict[str, Any]())
+            return self._warning(*unreachable[0], items[0] if items else dict[str, Any]())
         return None
 
     def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
@@ -169,7 +183,8 @@ class KeySpellings:
                 return datetime.fromisoformat(text)
             if self._data_type in NUMBER_TYPES:
                 return float(text)
-        return whole[1] if (whole := _WHOLE.fullmatch(text)) else text
+        whole = _WHOLE_NUMBER.fullmatch(text)
+        return whole[1] if whole else text
 
     def _key_in(self, item: object) -> str:
         """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a warning."""
@@ -177,10 +192,12 @@ class KeySpellings:
             return f'row["{self._column}"]'
         spelling = self._column.replace("_", "").casefold()  # the column of a typed object has the server's name
         names = [name for name in dir(item) if name.replace("_", "").casefold() == spelling and name[0] != "_"]
-        return f"row.{names[0] if names and self._column not in names else self._column}"
+        attribute = names[0] if names and self._column not in names else self._column
+        return f"row.{attribute}"
 
     def _warning(self, uuid: str, key: Any, item: object) -> str:
-        name, creates = self._destination.class_name, self._destination.plan.request.creates
+        name = self._destination.class_name
+        creates = self._destination.plan.request.creates
         effect = "are stored a second time" if creates else "are not found"
         return (
             f"{name} has objects whose uuids are not derived from {self._column} as this call derives them, such as "

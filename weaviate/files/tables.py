@@ -88,7 +88,8 @@ def fits_property(kind: Any, definition: JsonObject) -> bool:
         )
     if data_type == "int":
         return bool(types.is_integer(kind))
-    return type(example) is {"number": float, "boolean": bool, "date": datetime}.get(data_type, NoneType)
+    expected = {"number": float, "boolean": bool, "date": datetime}.get(data_type, NoneType)
+    return type(example) is expected
 
 
 def pandas_values(column: Any) -> list[Any]:
@@ -152,7 +153,8 @@ class _UnreadableValue:
 
 def arrow_module(name: str) -> Any:
     """Import pyarrow or one of its modules. Raises `ImportError` if it is missing or too old."""
-    module, version = optional_package(name, "a table or Parquet file"), optional_package("pyarrow").__version__
+    module = optional_package(name, "a table or Parquet file")
+    version = optional_package("pyarrow").__version__
     if int(version.partition(".")[0]) < 20:
         needed = f"tables and Parquet files need pyarrow 20 or newer: {install_command('arrow')}"
         raise ImportError(f"{needed}. Version {version} is installed")
@@ -209,7 +211,8 @@ def column_vectors(column: Any) -> list[Any]:
     column = getattr(column, "storage", column)  # of a tensor, or another extension type
     kind = column.type
     is_fixed = types.is_fixed_size_list(kind)
-    if not (is_fixed or types.is_list(kind) or types.is_large_list(kind)) or not types.is_floating(kind.value_type):
+    is_list = is_fixed or types.is_list(kind) or types.is_large_list(kind)
+    if not is_list or not types.is_floating(kind.value_type):
         return cast("list[Any]", column.to_pylist())
     if is_fixed:
         bounds = [(column.offset + row) * kind.list_size for row in range(len(column) + 1)]
@@ -220,11 +223,11 @@ def column_vectors(column: Any) -> list[Any]:
     with np.errstate(over="ignore"):
         floats = np.ascontiguousarray(values, "<f4")
     finite = np.isfinite(floats)
-    simple = column.null_count == 0 and bool(finite.all())
+    all_valid = column.null_count == 0 and bool(finite.all())
     view = floats.data
     return [
         ColumnVector(view[start - first : end - first])
-        if start < end and (simple or (column[row].is_valid and finite[start - first : end - first].all()))
+        if start < end and (all_valid or (column[row].is_valid and finite[start - first : end - first].all()))
         else column[row].as_py()
         for row, (start, end) in enumerate(pairwise(bounds))
     ]

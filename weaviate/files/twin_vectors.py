@@ -31,17 +31,18 @@ if TYPE_CHECKING:
     from weaviate.files.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
 
-_PAGE = 500
+_PAGE_SIZE = 500
 
-_ENOUGH = 100
-"""If so many objects get another vector than they have, and none its own, the vectors come from no export."""
+_MAX_MISMATCHES = 100
+"""Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""
 
 
 class TwinVectors:
     """Drops a row's `vector` if it equals the stored vector but the text changes, so that the server vectorizes."""
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
-        self._look_up, self._say = look_up, say
+        self._look_up = look_up
+        self._say = say
         self._equal = self._different = 0
         self._can_read = True
 
@@ -51,10 +52,13 @@ class TwinVectors:
 
     def _positions(self, read: ReadPart) -> Iterator[int]:
         """Yield the positions of the rows whose `vector` would replace a `default` vector computed by a vectorizer."""
-        plan, reader = read.destination.plan, read.destination.reader
-        is_unasked = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.has_uuids
-        is_open = self._can_read and (self._equal or self._different < _ENOUGH)
-        if is_unasked and is_open and has_only_default_vector(plan.definition) and vectorizers(plan.definition or {}):
+        plan = read.destination.plan
+        reader = read.destination.reader
+        is_implicit = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.has_uuids
+        may_be_export = self._can_read and (self._equal or self._different < _MAX_MISMATCHES)
+        if not (is_implicit and may_be_export):
+            return
+        if has_only_default_vector(plan.definition) and vectorizers(plan.definition or {}):
             yield from (place for place, entry in enumerate(read.entries) if not _lacks_twin(entry[2]))
 
     def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
@@ -79,9 +83,10 @@ class TwinVectors:
         if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
             return {}
         try:
-            existing = (yield from self._look_up.find([(destination, uuids)]))[destination]
-            pager = Pager(destination.class_name, destination.tenant, _PAGE)
-            return {item["id"]: item for item in (yield from pager.listed(sorted(existing), "vector"))}
+            found = yield from self._look_up.find([(destination, uuids)])
+            pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE)
+            objects = yield from pager.listed(sorted(found[destination]), "vector")
+            return {item["id"]: item for item in objects}
         except UnexpectedStatusCodeException as error:
             if error.status_code != 403:
                 raise
@@ -99,7 +104,8 @@ class TwinVectors:
         self._equal += 1
         removed = list(section(stored, "properties"))
         if read.destination.plan.request.patches:
-            row, places = read.part.rows[position], read.destination.reader.properties
+            row = read.part.rows[position]
+            places = read.destination.reader.properties
             removed = [place for name, place in places.items() if place and name in row and row[name] is None]
         if vectors.changes_source(dict.fromkeys(removed) | values, stored):
             read.entries[position] = values, uuid, None

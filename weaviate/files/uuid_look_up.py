@@ -86,7 +86,9 @@ class UuidLookUp:
 
         This tries the bulk requests with `uuid`.
         """
-        name, tenant, apis = destination.class_name, destination.tenant, self._connection.apis
+        name = destination.class_name
+        tenant = destination.tenant
+        apis = self._connection.apis
         if not (apis.has_graphql or apis.allows_messages):
             return False
         try:
@@ -113,8 +115,12 @@ class UuidLookUp:
         is False.
         """
         try:
-            if self._may_read and (yield from self._existing(name, tenant, [uuid], asks_replicas=False)):
-                return bool((yield from self._one_by_one(name, tenant, [uuid])))  # one replica may have missed a delete
+            if self._may_read:
+                found = yield from self._existing(name, tenant, [uuid], asks_replicas=False)
+                if found:
+                    # Confirm at the consistency level, because one replica may have missed a delete.
+                    confirmed = yield from self._one_by_one(name, tenant, [uuid])
+                    return bool(confirmed)
         except WeaviateBaseError as error:
             if getattr(error, "status_code", None) == 403:
                 self._may_read = False
@@ -132,7 +138,8 @@ class UuidLookUp:
 
         With `asks_replicas`, the uuids that the query did not find are checked again at the consistency level.
         """
-        apis, found = self._connection.apis, None
+        apis = self._connection.apis
+        found = None
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
                 found = yield from self._patience.retry_flow(partial(self._queries.among, name, tenant, uuids), name)
@@ -145,8 +152,10 @@ class UuidLookUp:
         rest = [uuid for uuid in uuids if uuid not in found] if asks_replicas else []
         for start in range(0, len(rest), _UUIDS_PER_DRY_RUN):
             some = rest[start : start + _UUIDS_PER_DRY_RUN]
-            others = yield from self._on_replicas(name, tenant, some)
-            found |= (yield from self._one_by_one(name, tenant, some)) if others is None else others
+            on_replicas = yield from self._on_replicas(name, tenant, some)
+            if on_replicas is None:
+                on_replicas = yield from self._one_by_one(name, tenant, some)
+            found |= on_replicas
         return found
 
     def _on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
@@ -170,7 +179,8 @@ class UuidLookUp:
         from weaviate.data.reconciliation import matches_on_replicas
 
         check_version(name, self._connection.server_version)
-        level, found = self._level or "QUORUM", set[str]()
+        level = self._level or "QUORUM"
+        found = set[str]()
         matches = matches_on_replicas(self._connection, name, tenant, by_uuids(uuids), level)
         while (part := (yield from matches.next_part())) is not None:
             if part.total and not all(part.uuids):  # a shard is read-only
@@ -190,8 +200,10 @@ class UuidLookUp:
             return set()
         missing = {uuids[0]: first} if first.status_code == 404 else {}
         missing |= yield from self._missing(name, tenant, uuids[1:])
-        if missing and (yield from check_loaded(name, next(iter(missing.values())))):
-            missing = yield from self._missing(name, tenant, list(missing))
+        if missing:
+            must_ask_again = yield from check_loaded(name, next(iter(missing.values())))
+            if must_ask_again:
+                missing = yield from self._missing(name, tenant, list(missing))
         return {*uuids} - missing.keys()
 
     def _missing(self, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, Response]]:

@@ -40,8 +40,8 @@ _STRINGS = frozenset({"text", "date", "uuid", "blob"})
 _SCALARS = _STRINGS | {"number", "boolean"}
 _BEACON = re.compile(r"weaviate://[^/]+/(?:([^/]+)/)?[^/]+")
 _UUID_LENGTHS = frozenset({32, 36, 38, 45})
-_DEEPEST = 20
-_MOST_FIELDS = 1000
+_MAX_DEPTH = 20
+_MAX_FIELDS = 1000
 
 
 class ValueType:
@@ -55,10 +55,15 @@ class ValueType:
         self.has_long_integers = False
         self.targets: dict[str | None, None] = {}
         """The classes that the cross-references point to. None stands for a beacon without a class."""
-        self._keeps_digits, self._depth, self._is_item = keeps_digits, depth, is_item
+        self._keeps_digits = keeps_digits
+        self._depth = depth
+        self._is_item = is_item
         self._item: ValueType | None = None
         self._fields: dict[str, ValueType] = {}
-        self._has_gaps = self._resembles_uuids = self._may_change = self._has_natives = False
+        self._has_gaps = False  # has nested nulls, or empty lists or objects, whose type auto-schema can't see
+        self._resembles_uuids = False
+        self._may_change = False  # more values of the same Python type can change the kind
+        self._has_non_strings = False
 
     def add(self, values: Sequence[Any], parents: frozenset[int] = frozenset()) -> None:
         """Update the inferred type with more values. `parents` are the ids of the enclosing dicts, to detect cycles."""
@@ -80,9 +85,7 @@ class ValueType:
             elif kind:
                 self._add_scalars(kind, some)
             elif python_type.__module__ == "numpy" and hasattr(python_type, "tolist"):
-                telling = [*some[:10], *(value for value in some[10:] if value.dtype.kind in "OU")]
-                plain = [value.tolist() for value in telling if value.dtype.kind not in "mM"]
-                self.add([value for value in plain if type(value) is not python_type], parents)
+                self._add_numpy(python_type, some, parents)
 
     def declare(self, example: Any) -> None:
         """Add an example list or object from a table's schema, so that empty lists and null fields get a type too."""
@@ -90,11 +93,17 @@ class ValueType:
             self._has_gaps = True
             self.add([example])
 
+    def _add_numpy(self, python_type: type, values: Sequence[Any], parents: frozenset[int]) -> None:
+        """Add numpy values as Python values. After the first ten, only objects and strings are inspected."""
+        sample = [*values[:10], *(value for value in values[10:] if value.dtype.kind in "OU")]
+        plain = [value.tolist() for value in sample if value.dtype.kind not in "mM"]
+        self.add([value for value in plain if type(value) is not python_type], parents)
+
     def _add_scalars(self, kind: str, values: Sequence[Any]) -> None:
         if isinstance(values[0], float) and not any(map(math.isfinite, values)):
             return
         self.kinds[kind] = None
-        self._has_natives = True
+        self._has_non_strings = True
         if type(values[0]) is int and self._keeps_digits:
             self._may_change = True
             if max(values) > LARGEST_INT or min(values) < -LARGEST_INT:
@@ -109,8 +118,8 @@ class ValueType:
                 self.kinds["date"] = None
             elif not self._add_beacon(value):
                 self.kinds["text"] = None
-                # With several workers, a server may see another row than the first one first.
-                self._resembles_uuids |= any(map(_is_special, values))
+                # Check all values, because with several workers any row may reach the server first.
+                self._resembles_uuids |= any(map(_looks_like_uuid_or_date, values))
                 return
 
     def _add_beacon(self, value: Any) -> bool:
@@ -125,19 +134,24 @@ class ValueType:
         if not self._is_item:  # no property holds lists of lists
             self._has_gaps |= not all(values)
             self._item = self._item or ValueType(keeps_digits=self._keeps_digits, depth=self._depth, is_item=True)
-            # The first of many floats, as of an embedding, stands for the others.
+            # In a long list of floats, such as an embedding, only the first item is inspected.
             items = (value[:1] if len(value) > 16 and type(value[0]) is float else value for value in values)
             self._item.add(list(chain.from_iterable(items)), parents)
 
     def _add_objects(self, values: Sequence[Any], parents: frozenset[int]) -> None:
         values = [value for value in values if not ("beacon" in value and self._add_beacon(value["beacon"]))]
         is_outermost = not (self._depth or self._is_item)
-        self.kinds |= dict.fromkeys(map(_object_kind, values) if is_outermost else ["object"] * bool(values))
+        if is_outermost:
+            self.kinds |= dict.fromkeys(map(_object_kind, values))
+        elif values:
+            self.kinds["object"] = None
         self._has_gaps |= not all(values) or "input" in (values[0] if values else ())
         parents |= frozenset(map(id, values))
-        for name in dict.fromkeys(chain.from_iterable(values)) if self._depth < _DEEPEST else ():
+        if self._depth >= _MAX_DEPTH:
+            return
+        for name in dict.fromkeys(chain.from_iterable(values)):
             is_valid = isinstance(name, str) and PROPERTY_NAME.fullmatch(name)
-            if is_valid and name not in self._fields and len(self._fields) < _MOST_FIELDS:
+            if is_valid and name not in self._fields and len(self._fields) < _MAX_FIELDS:
                 self._fields[name] = ValueType(keeps_digits=self._keeps_digits, depth=self._depth + 1)
             if name in self._fields:
                 self._fields[name].add([value[name] for value in values if name in value], parents)
@@ -158,7 +172,9 @@ class ValueType:
     @property
     def _inner(self) -> list[ValueType]:
         """Return the types of the list items or of the object fields."""
-        return [self._item] if self._item else list(self._fields.values()) if self.kind == "object" else []
+        if self._item:
+            return [self._item]
+        return list(self._fields.values()) if self.kind == "object" else []
 
     @property
     def is_decided(self) -> bool:
@@ -170,7 +186,7 @@ class ValueType:
     @property
     def needs_strings(self) -> bool:
         """Return True if the type is, or contains, a `text` that has non-string values, which must be converted."""
-        return (self.kind == "text" and self._has_natives) or any(inner.needs_strings for inner in self._inner)
+        return (self.kind == "text" and self._has_non_strings) or any(inner.needs_strings for inner in self._inner)
 
     @property
     def resembles_uuids(self) -> bool:
@@ -182,9 +198,9 @@ class ValueType:
         """Return True if auto-schema could choose a type that changes or rejects some of the values."""
         if len(self.kinds) > 1 or self._resembles_uuids or self.kind == "blob":
             return True
-        if self._item and self._item.kind == "reference":  # it takes a class once for each reference
+        if self._item and self._item.kind == "reference":  # auto-schema lists the target class once per reference
             return True
-        is_text = (self._item or self).kind in {"text", None}  # its choice for null and []
+        is_text = (self._item or self).kind in {"text", None}  # auto-schema chooses text for null and []
         return (self._has_gaps and not is_text) or any(inner.misleads for inner in self._inner)
 
     def definition(self) -> JsonObject | None:
@@ -203,7 +219,8 @@ class ValueType:
         return None if kind is None else {"dataType": [kind]}
 
 
-def _is_special(text: str) -> bool:
+def _looks_like_uuid_or_date(text: str) -> bool:
+    """Return True if auto-schema would take a string for a uuid or a date."""
     return (len(text) in _UUID_LENGTHS and is_uuid(text)) or is_instant(text)
 
 

@@ -69,14 +69,15 @@ _EXPECTED = {
 _TOO_LARGE = "at most 9007199254740992 (2^53), because servers round larger numbers: use a property of type text"
 _CLEAR_NUMBER = "the option decimal (--decimal), because the decimal mark is unclear"
 _ORDER = ", or the order of day and month: dmy or mdy as date_order (--date-order)"
-_LONGEST_KEY = 2**63
-_SHOWN_LETTERS = 100
+_INT64_LIMIT = 2**63
+_SHOWN_CHARACTERS = 100
 _NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 _NUMPY_SCALAR = re.compile(r"np\.(?:float|u?int)\d+\(([^()]*)\)")
 _NUMBERS = re.compile(r"\[[-+.\deE\s]*\]", re.ASCII)
 
 
-def _with_point(data_type: str, _is_inner: bool) -> Reader:
+def _decimal_point_reader(data_type: str, _is_inner: bool) -> Reader:
+    """Return the default parser for numbers, which expects a decimal point."""
     return read_int if data_type == "int" else read_float
 
 
@@ -88,7 +89,7 @@ class Notation:
     objects.
     """
 
-    numbers: Callable[[str, bool], Reader] = _with_point
+    numbers: Callable[[str, bool], Reader] = _decimal_point_reader
     date_order: str | None = None
     is_inner: bool = False
 
@@ -130,7 +131,7 @@ def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) 
 def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
     if kind is float:
         return data_type == "int"
-    if kind is int:  # programs get a warning for integers that are rounded, as from all other calls
+    if kind is int:  # for Python objects, a rounded integer only causes a warning, as in all other calls
         return is_file or data_type == "boolean"
     return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
 
@@ -139,7 +140,8 @@ class NestedReader:
     """Converts the fields of an `object` or `object[]` value to their data types, without modifying the input."""
 
     def __init__(self, definition: JsonObject, notation: Notation, *, is_file: bool) -> None:
-        self._notation, self._is_file = notation.inner, is_file
+        self._notation = notation.inner
+        self._is_file = is_file
         fields = properties_by_name(definition)
         self._types: dict[str, str] = {name: item["dataType"][0] for name, item in fields.items()}
         self._readers: dict[tuple[str, type], Reader | None] = {}
@@ -178,7 +180,7 @@ def has_fields(definition: JsonObject) -> bool:
 def shortened(value: Any) -> str:
     """Return the `repr` of a value, truncated for an error message."""
     text = repr(value)
-    return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."
+    return text if len(text) <= _SHOWN_CHARACTERS else f"{text[:_SHOWN_CHARACTERS]}..."
 
 
 def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
@@ -229,14 +231,16 @@ def _read_value(read_cell: Reader, read_item: Reader | None, data_type: str, val
     if kind is str:
         return read_cell(value)
     if kind is float:
-        return int(value) if data_type == "int" and value.is_integer() and abs(value) < _LONGEST_KEY else value
+        return int(value) if data_type == "int" and value.is_integer() and abs(value) < _INT64_LIMIT else value
     if kind is int:
         if data_type == "boolean" and value in {0, 1}:
             return bool(value)
-        if data_type == "number" and abs(value) >= _LONGEST_KEY:  # a float, as servers write it
+        if data_type == "number" and abs(value) >= _INT64_LIMIT:  # a float, as servers write it
             return float(value)
         try:
-            return exact_int(value) if data_type != "number" or abs(value) <= LARGEST_INT else float(exact_int(value))
+            if data_type != "number" or abs(value) <= LARGEST_INT:
+                return exact_int(value)
+            return float(exact_int(value))
         except TooLargeError:
             raise ValueError(_TOO_LARGE) from None
     if kind is list and read_item:
@@ -310,15 +314,16 @@ def references(value: Any, classes: list[str]) -> list[Any]:
     return [{"beacon": beacon_of(item, class_name)} if isinstance(item, str) else item for item in items]
 
 
-# Refuses values that don't fit a data type which the import inferred from other rows.
+# Tests for values that must fit a data type which the import inferred from other rows.
 #
-# The user did not choose such a type, so nothing is converted to it. Servers would change some values too: they add
-# hyphens to a checksum in a `uuid`, and drop the other fields of geo coordinates and phone numbers.
+# The user did not choose that type, so a value that does not fit fails its row, and is not converted. The server would
+# silently change some of these values: it adds hyphens to a checksum in a `uuid` property, and drops the extra fields
+# of geo coordinates and phone numbers.
 
 
 Test: TypeAlias = "Callable[[Any], object]"
 
-_JSON = frozenset[type]({str, int, float, bool, list, dict})
+_JSON_TYPES = frozenset[type]({str, int, float, bool, list, dict})
 """Values of other types, such as datetimes, are left to the encoder and the server."""
 
 _PYTHON_TYPES: dict[str, set[type]] = {
@@ -377,11 +382,13 @@ def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
     if data_type == "object":
         return _object_test(definition, keeps_digits=keeps_digits)
     if data_type in _FIELDS:
-        return lambda value: value.keys() <= _FIELDS[data_type] if is_object(value) else value.__class__ not in _JSON
+        return lambda value: (
+            value.keys() <= _FIELDS[data_type] if is_object(value) else value.__class__ not in _JSON_TYPES
+        )
     if data_type in _STRING_TESTS:
         test = _STRING_TESTS[data_type]
-        return lambda value: test(value) if isinstance(value, str) else value.__class__ not in _JSON
-    others = _JSON.difference(_PYTHON_TYPES.get(data_type, _JSON))
+        return lambda value: test(value) if isinstance(value, str) else value.__class__ not in _JSON_TYPES
+    others = _JSON_TYPES.difference(_PYTHON_TYPES.get(data_type, _JSON_TYPES))
     if keeps_digits and int not in others:
         return lambda value: not loses_digits(value) if value.__class__ is int else value.__class__ not in others
     return lambda value: value.__class__ not in others
@@ -389,14 +396,14 @@ def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
 
 def _list_test(item: JsonObject, *, keeps_digits: bool) -> Test:
     test = fit_test(item, keeps_digits=keeps_digits)
-    plain = {kind for kind in _JSON if always_fits(kind, item["dataType"][0], keeps_digits=keeps_digits)}
+    plain = {kind for kind in _JSON_TYPES if always_fits(kind, item["dataType"][0], keeps_digits=keeps_digits)}
 
     def fits(value: Any) -> bool:
         if value.__class__ is list or is_list_or_tuple(value):
             return plain.issuperset(map(type, value)) or all(map(test, value))
         if not plain and getattr(value, "ndim", 0) == 1:  # strings in an array of numpy
             return all(map(test, value))
-        return value.__class__ not in _JSON
+        return value.__class__ not in _JSON_TYPES
 
     return fits
 
@@ -406,7 +413,7 @@ def _object_test(definition: JsonObject, *, keeps_digits: bool) -> Test:
 
     def fits(value: Any) -> bool:
         if value.__class__ is not dict and not is_object(value):
-            return value.__class__ not in _JSON
+            return value.__class__ not in _JSON_TYPES
         for name, field in value.items():
             if name not in tests:
                 tests[name] = fit_test(None, keeps_digits=keeps_digits)
