@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 class AggregateQuery(ClassQuery[Answer, VectorName]):
-    """A query for metrics of one class, without `do`."""
+    """The base of builders for `Aggregate` queries. Subclasses add `do`, which sends the query."""
 
     _argument_order: ClassVar[tuple[str, ...]] = (
         "where",
@@ -68,10 +68,10 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         *,
         search_operator: SearchOperator | AnyDict | None = None,
     ) -> Self:
-        """Aggregate all objects that a keyword search finds, for its total and its facets. See `GetBuilder.with_bm25`.
+        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`.
 
-        Servers have no such clause, so `do` sends the words as a filter. It reads the class for that, and raises
-        `QueryValueError` or `ServerTooOldError` if no filter finds the same objects.
+        The server's `Aggregate` has no bm25 argument, so `do` reads the class definition and sends the keywords as a
+        filter. It raises `QueryValueError` or `ServerTooOldError` if no filter matches the same objects as the search.
         """
         return self._set("bm25", searches.bm25_content(query, properties, search_operator))
 
@@ -85,13 +85,14 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
-        """Aggregate the results of a hybrid search, for its total and its facets. See `GetBuilder.with_hybrid`.
+        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`.
 
-        With `depth`, these are exactly the objects that the pages of the same search show. A vector search matches
-        every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer objects.
+        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
+        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
+        objects.
 
         Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
-        those of the vector search. The default is 100 of each.
+        the best results of the vector search. The default is 100 of each.
         """
         given = self._search_options(options)
         # Without a depth, the server aggregates all results of both searches, and takes no fusion type.
@@ -123,6 +124,6 @@ class AggregateBuilder(AggregateQuery[JsonObject, str], GraphQL[JsonObject]):
     """
 
     def with_fields(self, field: str | Sequence[str]) -> Self:
-        """Add a property and its metrics, "wordCount { mean maximum }", or a list of these."""
+        """Select metrics of a property, such as "wordCount { mean maximum }". Pass a list for several properties."""
         self._fields.extend(property_nodes(field))
         return self

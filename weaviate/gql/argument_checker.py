@@ -1,7 +1,8 @@
 """Check the values of query arguments and write them as GraphQL literals.
 
 The generated tables list the type of each argument: "[String]", "Float!", "NearText", "Int|[Int]". `ArgumentChecker`
-makes a function of each type, which checks a value and returns its node. Errors name the path of the value.
+builds a function for each type, which checks a value and returns its AST node. Error messages include the path of the
+value, such as "where.operands[0].valueInt".
 """
 
 from __future__ import annotations
@@ -59,7 +60,10 @@ if TYPE_CHECKING:
     Where: TypeAlias = generated.Where
 
 Check: TypeAlias = "Callable[[Any, str], ValueNode]"
-"""Takes a value and its path, and returns the node of the value or raises `WeaviateQueryError`."""
+"""A function that checks a value and returns its AST node, or raises `WeaviateQueryError`.
+
+The second argument is the path that names the value in error messages.
+"""
 
 WHERE_OPERATORS = weaviate_graphql.tables.ENUMS["WhereOperator"]
 """All operators of filters."""
@@ -68,7 +72,7 @@ _INT64 = range(-(2**63), 2**63)
 
 
 class ResultField(Protocol):
-    """A field of a result in the generated tables."""
+    """The description of a selectable field in the generated tables, such as `id` in `_additional`."""
 
     @property
     def arguments(self) -> Mapping[str, str]:
@@ -77,12 +81,12 @@ class ResultField(Protocol):
 
     @property
     def selection(self) -> Mapping[str, ResultField] | None:
-        """The fields that can be selected from it; None if it has none."""
+        """The subfields that a query can select, by name. None if the field is a scalar."""
         ...
 
 
 class QueryTables(Protocol):
-    """The generated tables: the built-in ones, or those of `Client(query_types=...)`."""
+    """Generated tables of GraphQL argument and field types: built in, or from `Client(query_types=...)`."""
 
     @property
     def INPUTS(self) -> Mapping[str, Mapping[str, str]]:  # noqa: N802
@@ -130,7 +134,7 @@ def unknown_key(key: Any, path: str, known: Iterable[str]) -> WeaviateQueryError
 
 
 def string_value(value: Any, path: str) -> ValueNode:
-    """Check a string. Uuids, datetimes with a time zone and string enums are converted."""
+    """Check a string and return its AST node. Uuids, timezone-aware datetimes and string enums are converted."""
     if type(value) is str and value.isascii():
         return string_node(value)
     if isinstance(value, Enum):
@@ -153,7 +157,7 @@ def string_value(value: Any, path: str) -> ValueNode:
 
 
 def int_value(value: Any, path: str) -> ValueNode:
-    """Check an integer of up to 64 bits, also one of numpy."""
+    """Check that a Python or numpy integer fits in 64 bits, and return its AST node."""
     plain = value
     if type(value) is not int:
         plain = _python_scalar(value)
@@ -166,7 +170,7 @@ def int_value(value: Any, path: str) -> ValueNode:
 
 
 def float_value(value: Any, path: str) -> ValueNode:
-    """Check a finite number, also a `Decimal` or one of numpy."""
+    """Check that a number is finite, and return its AST node. Also accepts a `Decimal` or a numpy number."""
     if type(value) is int:
         return int_value(value, path)
     plain = value
@@ -180,7 +184,7 @@ def float_value(value: Any, path: str) -> ValueNode:
 
 
 def boolean_value(value: Any, path: str) -> ValueNode:
-    """Check a bool, also one of numpy. Numbers and strings are refused."""
+    """Check a Python or numpy bool and return its AST node. Raises `QueryTypeError` for numbers and strings."""
     plain = _python_scalar(value)
     if not isinstance(plain, bool):
         raise wrong_type(value, "bool", path)
@@ -188,10 +192,10 @@ def boolean_value(value: Any, path: str) -> ValueNode:
 
 
 def vector_value(value: Any, path: str) -> ValueNode:
-    """Check a vector or multi-vector: a list, or an array of numpy, torch and similar libraries."""
+    """Check a vector or multi-vector and return its AST node. Accepts lists, and arrays such as numpy's or torch's."""
     numbers = value.tolist() if value.__class__.__module__ == "numpy" and getattr(value, "ndim", 0) == 1 else value
     if is_list(numbers) and numbers and type(numbers[0]) is float and (packed := pack_floats(numbers)):
-        checked = PackedVector(numbers)  # packing has checked the numbers, and a message needs it anyway
+        checked = PackedVector(numbers)  # packing checked the numbers, and a search message reuses the bytes
         checked.packed = packed
         return VectorValueNode(vector=checked)
     try:
@@ -206,7 +210,7 @@ def vector_value(value: Any, path: str) -> ValueNode:
 
 
 def json_value(value: Any, path: str) -> ValueNode:
-    """Convert any JSON value, for arguments that the tables do not know."""
+    """Convert a JSON value other than null to an AST node. Used for arguments that are not in the generated tables."""
     if isinstance(value, bool):
         return boolean_node(value)
     if isinstance(value, int):
@@ -223,9 +227,12 @@ def json_value(value: Any, path: str) -> ValueNode:
 
 
 def from_text(value: Any) -> Any:
-    """Return what a text such as "0.5", "true" or "[1, 2]" stands for, also in lists and dicts. Others stay unchanged.
+    """Parse strings such as "0.5", "true" or "[1, 2]" into numbers, bools and lists, also inside lists and dicts.
 
-    v3 wrote some values into the query without a check, so programs pass them as they come from a URL or a setting.
+    All other values are returned unchanged.
+
+    v3 wrote some values into the query without a check, so programs pass them as strings, straight from a URL or a
+    setting.
     """
     if isinstance(value, str):
         try:
@@ -239,7 +246,7 @@ def from_text(value: Any) -> Any:
 
 
 def _python_scalar(value: Any) -> Any:
-    """Return the Python value of a scalar of numpy or Arrow, a `Decimal` or a `Fraction`. Others stay unchanged."""
+    """Convert a numpy or Arrow scalar, `Decimal` or `Fraction` to a built-in value. Return other values unchanged."""
     if isinstance(value, (Decimal, Fraction)):
         return int(value) if math.isfinite(value) and value == int(value) else float(value)
     item = getattr(value, "item", None) or getattr(value, "as_py", None)
@@ -266,11 +273,13 @@ _MAP = re.compile(r"\{(?:String:)?\s*(.+)\}")
 
 
 class ArgumentChecker:
-    """Checks arguments by one set of generated tables.
+    """Checks query arguments against the types in the generated tables, and converts them to AST nodes.
 
-    `validation` is that of `Config`. "static" leaves unknown keys out, with a warning, because v3 did so; "schema"
-    refuses them. With "off", arguments, keys and enum values that the tables do not know are passed on, for servers
-    that are newer than the tables. `checks` has functions for types that the tables do not describe.
+    `validation` is the option of `Config`. "static" drops unknown keys with a warning, because v3 dropped them too.
+    "schema" raises an error for unknown keys. "off" passes on unknown arguments, keys and enum values, for servers that
+    are newer than the tables.
+
+    `checks` maps type names to check functions, for types that the tables do not describe.
     """
 
     def __init__(
@@ -289,7 +298,7 @@ class ArgumentChecker:
         return _checker_of, (name, self.validation)
 
     def argument(self, arguments: Mapping[str, str], name: str, value: Any) -> ValueNode:
-        """Check the value of an argument, one of `arguments`, and return its node."""
+        """Check the value of the argument `name` and return its AST node. `arguments` maps names to types."""
         type_ = arguments.get(name)
         if type_ is not None:
             return self.check(type_)(value, name)
@@ -407,7 +416,11 @@ class ArgumentChecker:
         return json_value
 
     def leave_out(self, keys: Sequence[Any], path: str, known: Iterable[str], *, is_complete: bool) -> None:
-        """Warn about unknown keys, or raise: with `validation="schema"`, or if one may be a misspelled required key."""
+        """Warn that the unknown `keys` of an input object are dropped from the query.
+
+        Raises an error instead with `validation="schema"`, if the first key is not a string, or if `is_complete` is
+        False. False means that a required key is missing, so an unknown key may be a misspelling of it.
+        """
         errors = [unknown_key(key, path, known) for key in keys]
         if self.validation == "schema" or not is_complete or isinstance(errors[0], QueryTypeError):
             raise errors[0]
@@ -421,7 +434,7 @@ def default_checker(validation: str = "static") -> ArgumentChecker:
 
 
 def _checker_of(tables: str, validation: str) -> ArgumentChecker:
-    """Return the checker for the tables in a module."""
+    """Return a checker for the generated tables in the module named `tables`. Used for unpickling."""
     if tables == weaviate_graphql.tables.__name__:
         return default_checker(validation)
     return ArgumentChecker(cast("QueryTables", import_module(tables)), validation=validation)
@@ -434,7 +447,7 @@ _EXAMPLES = {
 
 
 def checked_mapping(value: Any, path: str) -> Mapping[str, Any]:
-    """Return `value` if it is a dict or another mapping."""
+    """Return `value` if it is a mapping, or raise `QueryTypeError`. `path` names the value in the error."""
     if type(value) is not dict and not isinstance(value, Mapping):  # the first test is faster
         example = _EXAMPLES.get(path.partition("[")[0])
         raise wrong_type(value, f"a dict such as {example}" if example else "a dict", path)
@@ -446,7 +459,7 @@ def _is_list(value: Any) -> bool:
 
 
 def _split(type_: str) -> list[str]:
-    """Split a type at the bars outside of brackets: "Int|[Int|Float]" has two alternatives."""
+    """Split a union type at each "|" outside of brackets: "Int|[Int|Float]" gives "Int" and "[Int|Float]"."""
     parts, depth = [""], 0
     for char in type_:
         depth += (char in "[{") - (char in "]}")

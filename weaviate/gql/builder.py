@@ -1,6 +1,6 @@
 """The base classes of all query builders.
 
-`QueryBuilder` has everything that needs no server. `GraphQL` adds the blocking `do`.
+`QueryBuilder` builds, copies and prints a query. `GraphQL` adds the blocking `do`.
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ _OWN_CHECKS = {
     "mmr": "_set_mmr",
     "objectLimit": "with_object_limit",
 }
-"""The methods for arguments that need more checks than their generated types."""
+"""The builder method to call for each argument that needs more checks than its generated type provides."""
 
 
 @upgrade_pickles(with_renewed_settings)
@@ -117,7 +117,7 @@ class QueryBuilder(ABC, Generic[Answer]):
         return (yield from run_query(query, self._settings, raise_errors=self._raise_errors))
 
     def _fitted(self) -> Flow[Self]:
-        """Return this query, or a copy whose vectors have the form that their class needs."""
+        """Return this query, or a copy in which arrays of shape (1, n) are multi-vectors where the class needs that."""
         yield from ()
         return self
 
@@ -127,14 +127,14 @@ class QueryBuilder(ABC, Generic[Answer]):
 
 
 class GraphQL(QueryBuilder[Answer]):
-    """A query that the server answers."""
+    """A query builder with a blocking `do`, which sends the query."""
 
     def do(self) -> Answer:
         """Send the query and return the server's answer, `{"data": ..., "errors": [...]}`.
 
         Raises `UnexpectedStatusCodeException` for an error status. Errors in the answer are logged as a warning, or
         raised as `WeaviateGraphQLError` with `Config(raise_graphql_errors=True)`. With `Config(validation="schema")`, a
-        query that does not fit the server's schema raises `QueryValueError`.
+        query that does not match the server's schema raises `QueryValueError`.
         """
         return self._read(self._connection.run(self._run()))
 
@@ -179,7 +179,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         return self
 
     def and_where(self, content: Where | AnyDict | None) -> Self:
-        """Add a filter: objects must match it and the earlier ones. It can be the first. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
         if content is None:
             return self
         earlier, added = self._arguments.get("where"), where_node(content, self._settings.checker)
@@ -192,8 +192,9 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
 
         The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
-        or several. `distance` or `certainty` limits the results. All searches take these keywords, and v3's dict:
-        `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how several vectors are combined.
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined.
         """
         given = searches.with_keywords("nearVector", content, self._search_options(options))
         return self._set_search("nearVector", searches.near_vector_content(given))
@@ -201,7 +202,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     def with_near_object(
         self, content: UUID | NearObject | AnyDict, **options: Unpack[SearchOptions[VectorName]]
     ) -> Self:
-        """Search for objects similar to another one: its uuid, its beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
         given = searches.with_keywords("nearObject", content, self._search_options(options))
         checked = searches.near_object_content(given)
         if searches.has_beacon_without_class(checked):
@@ -213,7 +214,8 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     ) -> Self:
         """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
 
-        In the dict, `moveTo` and `moveAwayFrom` move the search: `{"concepts": [...], "force": 0.5}`, or `objects`.
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`.
         """
         given = searches.with_keywords("nearText", content, self._search_options(options))
         return self._set_search("nearText", searches.near_text_content(given))
@@ -255,14 +257,15 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         return self._set_media("nearIMU", content, encode, options)
 
     def with_tenant(self, tenant: str) -> Self:
-        """Query the objects of one tenant. Multi-tenant classes need it."""
+        """Query the objects of one tenant. Required for multi-tenant classes."""
         return self._set("tenant", tenant)
 
     def with_argument(self, name: str, value: Any) -> Self:
-        """Set an argument by its generated name, such as one of a newer server: `with_argument("ef", 64)`.
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
 
-        Name and value are checked by the tables of `Client(url, api=my_api)`, or by the installed ones. It also takes
-        the whole dict of a search whose method has none: `with_argument("bm25", {"query": "tides", "fuzzy": True})`.
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`.
         """
         method = getattr(self, _OWN_CHECKS.get(checked_name(name, "an argument"), ""), None)
         if method is not None:
@@ -274,7 +277,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
 
     @abstractmethod
     def _argument_types(self) -> Mapping[str, str]:
-        """Return the generated table of the arguments."""
+        """Return the type of each argument that this kind of query accepts, by name."""
 
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments
@@ -328,19 +331,19 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         return self._set_search(name, searches.near_media_content(given, name, encode=encode))
 
     def _search_options(self, options: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the keywords of a search, with a list as `target`."""
+        """Return the keyword arguments of a search, with a single `target` wrapped in a list."""
         target = options.get("target")
         return options if target is None or is_list_or_tuple(target) else {**options, "target": [target]}
 
 
 @lru_cache(maxsize=256)
 def _in_order(order: tuple[str, ...], *names: str) -> tuple[str, ...]:
-    """Sort the names of arguments. The order is v3's, and newer arguments follow."""
+    """Return `names` sorted as in `order`, which is v3's order. Names that are not in `order` follow alphabetically."""
     return (*[name for name in order if name in names], *sorted({*names} - {*order}))
 
 
 def _independent(value: Any) -> Any:
-    """Return a copy of a value that builders change."""
+    """Copy a builder's attribute if it is mutable, such as a dict or a list. Return other values unchanged."""
     if isinstance(value, (dict, AdditionalSelection, QueryBuilder)):
         return cast("AdditionalSelection", value).copy()
     if is_list(value):
@@ -355,7 +358,7 @@ def _checked_class_name(class_name: str) -> str:
 _cached_class_name = lru_cache(maxsize=1024)(_checked_class_name)
 
 
-# Searches by an array of shape (1, n), which is a multi-vector if its target is one.
+# An array of shape (1, n) is ambiguous. It must be sent as a multi-vector if the target vector is a multi-vector.
 #
 # In GraphQL and in hybrid searches, servers accept a plain vector for such a target, and rank the objects wrongly.
 
@@ -367,7 +370,11 @@ _SEARCHES_WITH_VECTORS = ("nearVector", "hybrid")
 def fitted_searches(
     arguments: Mapping[str, ValueNode], class_name: str, connection: BaseConnection
 ) -> Flow[dict[str, ValueNode]]:
-    """Return the arguments of a query that have to change, because their class has multi-vectors."""
+    """Rewrite the searches that have an array of shape (1, n) for a multi-vector target, to send a multi-vector.
+
+    Returns only the rewritten arguments, by name. The dict is empty if the query has no array of that shape, or if the
+    class has no multi-vectors.
+    """
     searches = [name for name in _SEARCHES_WITH_VECTORS if name in arguments and _has_single_row(arguments[name])]
     if not searches or connection.apis.release < _FIRST_WITH_MULTI_VECTORS:
         return {}

@@ -95,49 +95,49 @@ def checked_name(value: Any, what: str) -> str:
 
 @lru_cache(maxsize=4096)
 def name_node(value: str) -> NameNode:
-    """Return a name. It is not checked: names from callers go through `checked_name`."""
+    """Return the AST node of a name, without validating it. Check names from users with `checked_name` first."""
     return NameNode(value=value)
 
 
 @lru_cache(maxsize=256)
 def enum_node(value: str) -> EnumValueNode:
-    """Return an enum value."""
+    """Return the AST node of an enum value."""
     return EnumValueNode(value=value)
 
 
 @lru_cache(maxsize=2)
 def boolean_node(value: bool) -> BooleanValueNode:
-    """Return true or false."""
+    """Return the AST node of a boolean."""
     return BooleanValueNode(value=value)
 
 
 def string_node(value: str) -> StringValueNode:
-    """Return a string. It is never a block string, because servers change the indentation of those."""
+    """Return the AST node of a string. It is never a block string, because servers re-indent block strings."""
     return _string(value=value, block=False)
 
 
 def int_node(value: int) -> IntValueNode:
-    """Return an integer."""
+    """Return the AST node of an integer."""
     return _int(value=str(value))
 
 
 def float_node(value: float) -> FloatValueNode:
-    """Return a finite number in its shortest exact form."""
+    """Return the AST node of a finite float, written in its shortest exact form."""
     return _float(value=repr(value))
 
 
 def list_node(values: Iterable[ValueNode]) -> ListValueNode:
-    """Return a list."""
+    """Return the AST node of a list."""
     return _list(values=tuple(values))
 
 
 def object_node(entries: Iterable[tuple[str, ValueNode]]) -> ObjectValueNode:
-    """Return an input object."""
+    """Return the AST node of an input object with these keys and values."""
     return _object(fields=tuple([_object_field(name=name_node(key), value=value) for key, value in entries]))
 
 
 def argument_node(name: str, value: ValueNode) -> ArgumentNode:
-    """Return an argument of a field."""
+    """Return the AST node of a field's argument."""
     return _argument(name=name_node(name), value=value)
 
 
@@ -148,7 +148,7 @@ def field_node(
     arguments: Sequence[ArgumentNode] = (),
     alias: str | None = None,
 ) -> FieldNode:
-    """Return a field with the fields selected from it, or None for a field without any."""
+    """Return the AST node of a field. `selections` are its subfields, or None for a scalar field."""
     return _field(
         alias=None if alias is None else name_node(alias),
         name=name_node(name),
@@ -159,7 +159,7 @@ def field_node(
 
 
 def fragment_node(type_name: str, selections: Iterable[SelectionNode]) -> InlineFragmentNode:
-    """Return `... on Author {name}`."""
+    """Return the AST node of an inline fragment, such as `... on Author {name}`."""
     return InlineFragmentNode(
         type_condition=NamedTypeNode(name=name_node(type_name)),
         directives=(),
@@ -181,7 +181,7 @@ def query_document(*roots: FieldNode) -> DocumentNode:
 
 
 def selections(node: Node) -> Sequence[SelectionNode]:
-    """Return what a node selects."""
+    """Return the fields and fragments in a node's selection set, or an empty tuple if it has no selection set."""
     selected: SelectionSetNode | None = getattr(node, "selection_set", None)
     return () if selected is None else selected.selections
 
@@ -192,12 +192,12 @@ def fields_of(node: Node) -> list[FieldNode]:
 
 
 def key_of(node: FieldNode) -> str:
-    """Return the key of a field in the answer."""
+    """Return the key of a field in the server's answer: its alias, or else its name."""
     return (node.alias or node.name).value
 
 
 class VectorValueNode(ListValueNode):
-    """A vector, or a list of vectors, kept as Python numbers.
+    """An AST node that stores a vector, or a list of vectors, as Python numbers.
 
     It is printed by the JSON encoder, which takes microseconds. The nodes of its numbers are made when graphql-core
     reads `values`.
@@ -241,10 +241,10 @@ def _vector_item(item: Any) -> ValueNode:
 
 
 def print_node(node: Node) -> str:
-    """Print a node without optional white space. Parsing the text gives an equal AST.
+    """Return a node as GraphQL text without optional white space. Parsing the text gives an equal AST.
 
-    Strings are UTF-8 with quotes, backslashes and control characters escaped. Surrogate pairs in escapes, as JSON
-    encoders write them, arrive as two replacement characters on the server.
+    In strings, only quotes, backslashes and control characters are escaped. JSON encoders also escape other characters
+    as surrogate pairs, which the server would read as two replacement characters.
     """
     try:
         return _PRINTERS[type(node)](node)
@@ -253,7 +253,7 @@ def print_node(node: Node) -> str:
 
 
 def print_short(document: DocumentNode) -> str:
-    """Print a document for people: of long vectors only the first numbers."""
+    """Return a document as text for display, with long vectors cut to their first three numbers."""
     return print_node(cast("DocumentNode", visit(document, _VectorShortener())))
 
 
@@ -386,10 +386,12 @@ def parse_document(text: str) -> DocumentNode:
 
 
 def extract_vectors(text: str) -> tuple[str, list[list[float]]]:
-    """Replace long vectors by placeholders, because graphql-core reads them one character at a time.
+    """Replace the long vectors in GraphQL text with placeholders. Return the new text and the vectors.
 
-    The placeholder of vector number n is the list `[n * 1e300]`, which can't be a vector. It is as long as the vector,
-    so that locations stay the same.
+    This speeds up parsing, because graphql-core reads text one character at a time.
+
+    The placeholder of vector number n is the list `[n * 1e300]`, which can't be a vector. The placeholder is padded to
+    the length of the vector's text, so that error locations stay the same.
     """
     vectors: list[list[float]] = []
 

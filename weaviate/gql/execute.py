@@ -1,4 +1,4 @@
-"""Execute queries. Builders, `query.raw` and gql sessions all send their queries through `execute`."""
+"""Send queries and handle errors in their answers. Builders, `query.raw` and gql sessions all use `send_query`."""
 
 from __future__ import annotations
 
@@ -48,7 +48,8 @@ class QuerySettings:
     """The settings of a client for checking queries and reading answers.
 
     `checker` checks arguments, `validation` checks whole queries against the server's schema, and `raise_errors` raises
-    the errors of an answer instead of returning them. `send` sends queries, to `/v1/graphql` if it is None.
+    the errors of an answer instead of returning them. `send` is the function that sends a query. If `send` is None,
+    queries are posted to `/v1/graphql`.
     """
 
     checker: ArgumentChecker = field(default_factory=default_checker)
@@ -77,7 +78,10 @@ class QuerySettings:
 
 
 def with_renewed_settings(stored: State) -> State:
-    """For `upgrade_pickles`: make anew what the `_settings` of a builder or resource derive from its `_connection`."""
+    """Upgrade the unpickled state of a builder or resource by rebuilding its `_settings` from its `_connection`.
+
+    Only `send` and `validation` are rebuilt. This function is passed to `upgrade_pickles`.
+    """
     connection, settings = stored["_connection"], stored["_settings"]
     if (api := getattr(settings.send, "__self__", None)) is not None:
         settings = replace(settings, send=type(api)(connection).execute)
@@ -93,7 +97,7 @@ def default_settings() -> QuerySettings:
 
 
 class QueryLike(Protocol):
-    """A query in both of its forms: all builders, `QueryText` and `QueryDocument`."""
+    """A query that is available as text and as an AST: any builder, `QueryText` or `QueryDocument`."""
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""
@@ -106,7 +110,7 @@ class QueryLike(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class QueryText:
-    """A query that the caller wrote. It is sent as it is."""
+    """A query that is given as GraphQL text, as in `query.raw`."""
 
     text: str
 
@@ -130,7 +134,7 @@ class QueryDocument:
         return self.document
 
     def build(self) -> str:
-        """Print the document."""
+        """Return the document as text."""
         return print_node(self.document)
 
 
@@ -150,7 +154,7 @@ def post_graphql(query: QueryLike, operation_name: str | None = None) -> Flow[Re
 
 
 def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool = False) -> Flow[JsonObject]:
-    """Check and execute a query.
+    """Validate a query if the settings ask for it, send it, and return the server's answer.
 
     Errors in the answer are logged, or raised if `raise_errors` is set here or in the settings.
     """
@@ -160,7 +164,7 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
         _refuse((yield from validation.errors(query.ast())))
     result = yield from send_query(query, settings)
     if result.get("errors"):
-        if validation is not None:  # the schema may have changed. If it can't be fetched, the server's errors stay
+        if validation is not None:  # the schema may have changed. If it can't be fetched, report the server's errors
             with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):
                 _refuse((yield from validation.errors(query.ast(), fresh=True)))
         error = WeaviateGraphQLError(cast("list[dict[str, Any]]", result["errors"]), result.get("data"))

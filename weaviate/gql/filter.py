@@ -1,4 +1,4 @@
-"""v3's names: the base of the builders, the classes of filters and searches, and their constants.
+"""v3's classes for filters and searches, their constants, and the builder base class `GraphQL`.
 
 Each class checks its content when it is made, and `str()` returns its text in a query.
 """
@@ -70,7 +70,7 @@ _MEDIA_SEARCHES = {MediaType(key): search for search, key in searches.MEDIA_KEYS
 
 
 class Filter(ABC):
-    """One argument of a query."""
+    """The base of v3's classes that each represent one query argument, such as `where` or `nearText`."""
 
     def __init__(self, content: AnyDict) -> None:
         self._content: dict[str, Any] = deepcopy(dict(checked_mapping(content, type(self).__name__)))
@@ -195,7 +195,7 @@ class Sort(Filter):
         super().__init__({"sort": searches.sort_content(content)})
 
     def add(self, content: AnyDict | Sequence[AnyDict]) -> None:
-        """Add properties to sort by when the earlier ones are equal."""
+        """Add properties to sort by when objects are equal in the earlier sort properties."""
         super().__init__({"sort": [*self._content["sort"], *searches.sort_content(content)]})
 
     def _build(self) -> str:

@@ -31,7 +31,7 @@ PROPERTIES: TypeAlias = Properties
 
 
 class GetQuery(ClassQuery[Answer, VectorName]):
-    """A query for objects of one class, without `do`."""
+    """The base of builders for `Get` queries. Subclasses add `do`, which sends the query."""
 
     _argument_order: ClassVar[tuple[str, ...]] = (
         "where",
@@ -79,7 +79,7 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         return self._set_search("ask", searches.ask_content(content))
 
     def with_sort(self, content: Sort | AnyDict | Sequence[Sort | AnyDict]) -> Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of these. Another call adds to the order."""
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
         order = [*self._sort, *searches.sort_content(content)]
         self._set("sort", order)
         self._sort = order
@@ -114,7 +114,7 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         depth, pages beyond the first 100 results are short or overlap.
 
         `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
-        `target` names the vector to search in, or several, as `target_vectors` does. Weaviate 1.24 does not have
+        `target` names the vector to search in, or a list of vectors, like `target_vectors`. Weaviate 1.24 does not have
         `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`.
         """
         given = self._search_options(options)
@@ -138,7 +138,7 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         return self._set("autocut", autocut)
 
     def with_boost(self, content: Boost | AnyDict) -> Self:
-        """Move objects up that meet conditions, without removing the others (server 1.38.3 and later).
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
 
         `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
         are `filter`, `numericDecay` and `propertyValue`.
@@ -147,9 +147,9 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         return self
 
     def with_mmr(self, limit: int, balance: float = 0.5) -> Self:
-        """Return `limit` of the objects that a vector search found, chosen to differ (server 1.38.3 and later).
+        """Pick `limit` diverse results of a vector search, by maximal marginal relevance (server 1.38.3 and later).
 
-        `balance` is the weight of the similarity to the search, from 0 to 1; the rest is for differences.
+        `balance` is between 0 and 1. Higher values favor similarity to the search, and lower values favor diversity.
         """
         return self._set_mmr({"limit": limit, "balance": balance})
 
@@ -188,14 +188,14 @@ class GetQuery(ClassQuery[Answer, VectorName]):
     def with_rerank(self, property: str, query: str | None = None) -> Self:
         """Sort the results by how well a text property answers `query`. The class needs a reranker module.
 
-        Without `query`, it is the text of the search, which then has to come first. The score of each object is in
-        `_additional`, as `{"rerank": [{"score": 0.9}]}`.
+        `query` defaults to the text of the search. In that case, call `with_bm25`, `with_hybrid` or `with_near_text`
+        before this method. The score of each object is in `_additional`, as `{"rerank": [{"score": 0.9}]}`.
         """
         self._additional.add_node(searches.rerank_field(property, self._searched_text() if query is None else query))
         return self
 
     def with_alias(self, alias: str) -> Self:
-        """Name the result, which several queries for one class need in `multi_get`."""
+        """Set the key of this query's result in the answer. In `multi_get`, queries for the same class need aliases."""
         self._alias = checked_name(alias, "an alias")
         return self
 
@@ -214,7 +214,7 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         return f"{{Get{{{text}}}}}" if wrap_get else text
 
     def field(self) -> FieldNode:
-        """Return the field of the class in `Get`."""
+        """Return the AST node of this query inside `Get`: the class name with its arguments and selected fields."""
         selections = [*self._properties, *self._additional.selection()]
         if not selections:
             raise QueryAttributeError(

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class MultiGetQuery(QueryBuilder[Answer]):
-    """Several queries of one kind, without `do`."""
+    """The base of builders that combine several `Get` queries in one request. Subclasses add `do`."""
 
     _kind: ClassVar[type[GetQuery[Any]]]
 

@@ -53,7 +53,7 @@ class Query:
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> GetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> GetBuilder | TypedGet[Any, Any, Any]:
-        """Create a query for objects of a class that returns `properties` of each.
+        """Create a query that returns the objects of a class, with the selected `properties`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -61,7 +61,7 @@ class Query:
         '{Get{Article(limit:2){title}}}'
 
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties but references and blobs.
+        objects. By default, it selects the uuid and all properties except references and blobs.
         """
         if isinstance(class_name, type):
             from weaviate.classes.queries import TypedGet

@@ -1,7 +1,7 @@
 """Searches: near*, ask, bm25, hybrid, generate, and the order and groups of their hits.
 
-Each function checks what the types of the generated tables cannot express, and returns the content of one argument. The
-caller's dicts stay as they are.
+Each `*_content` function returns the value of one query argument, after checking the rules that the types in the
+generated tables cannot express. The caller's dicts are never modified.
 """
 
 from __future__ import annotations
@@ -61,10 +61,10 @@ MEDIA_KEYS = {
     "nearThermal": "thermal",
     "nearIMU": "imu",
 }
-"""The search for each type of media, and the key of its data."""
+"""The name of each media search, and the key that holds the media in its dict."""
 
 SEARCHES = frozenset({"ask", "nearObject", "nearText", "nearVector", *MEDIA_KEYS})
-"""A query can have only one of these."""
+"""The searches that exclude each other: a query can have only one of them."""
 
 Media: TypeAlias = str | os.PathLike[str] | BufferedReader
 Name = TypeVar("Name", bound=str)
@@ -89,7 +89,11 @@ _SEARCH_OPTIONS = {"target": "targetVectors", "distance": "distance", "certainty
 
 
 def with_keywords(search: str, content: Any, options: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return v3's dict for a search that is given by a value or a dict, and keywords. A keyword replaces its key."""
+    """Return the v3-style dict of a search, such as `{"vector": [...], "distance": 0.3}` for "nearVector".
+
+    `content` is a dict, or the value to search for. `options` are the keyword arguments `target`, `distance` and
+    `certainty`, which override the matching keys of the dict.
+    """
     given = content if is_mapping(content) else _searched(search, content)
     for name, value in options.items():
         if name not in _SEARCH_OPTIONS:
@@ -114,7 +118,7 @@ def _searched(search: str, value: Any) -> dict[str, Any]:
 
 
 def near_content(content: Any, search: str) -> dict[str, Any]:
-    """Return the content of one of `SEARCHES`, with a distance or a certainty, but not both."""
+    """Return a copy of the dict of a near* or ask search. Raises `QueryValueError` if it has distance and certainty."""
     copy = dict(checked_mapping(content, search))
     if copy.get("certainty") is not None and copy.get("distance") is not None:
         raise QueryValueError(f"{search} has both certainty and distance: give one of them")
@@ -122,7 +126,7 @@ def near_content(content: Any, search: str) -> dict[str, Any]:
 
 
 def near_vector_content(content: Any) -> dict[str, Any]:
-    """Return the content of `nearVector`."""
+    """Check that the dict of a `nearVector` search has a vector, and return a copy."""
     copy = near_content(content, "nearVector")
     if copy.get("vector") is None and copy.get("vectorPerTarget") is None:
         raise QueryKeyError("nearVector needs the key 'vector'")
@@ -130,7 +134,7 @@ def near_vector_content(content: Any) -> dict[str, Any]:
 
 
 def near_object_content(content: Any) -> dict[str, Any]:
-    """Return the content of `nearObject`."""
+    """Check that the dict of a `nearObject` search has either an id or a beacon, and return a copy."""
     copy = near_content(content, "nearObject")
     if copy.get("id") is not None and copy.get("beacon") is not None:
         raise QueryValueError("nearObject has both id and beacon: give one of them")
@@ -146,7 +150,7 @@ def has_beacon_without_class(content: Mapping[str, Any]) -> bool:
 
 
 def near_text_content(content: Any) -> dict[str, Any]:
-    """Return the content of `nearText`. `moveTo` and `moveAwayFrom` need concepts or objects."""
+    """Check the dict of a `nearText` search and return a copy. `moveTo` and `moveAwayFrom` need concepts or objects."""
     copy = near_content(content, "nearText")
     for key in ("moveTo", "moveAwayFrom"):
         move: object = copy.get(key)
@@ -167,7 +171,10 @@ def _check_move(move: Mapping[str, Any], path: str) -> None:
 
 
 def near_media_content(content: Any, search: str, *, encode: bool) -> dict[str, Any]:
-    """Return the content of a search by media. With `encode`, the data is the path of a file or an open binary file."""
+    """Check the dict of a media search such as "nearImage", and return a copy.
+
+    With `encode`, the media is a path or an open binary file, and the copy holds the file's content in base64.
+    """
     copy = near_content(content, search)
     key = MEDIA_KEYS[search]
     if copy.get(key) is None:
@@ -180,7 +187,7 @@ def near_media_content(content: Any, search: str, *, encode: bool) -> dict[str, 
 
 
 def ask_content(content: Any) -> dict[str, Any]:
-    """Return the content of `ask`."""
+    """Check that the dict of an `ask` search has a question, and return a copy."""
     copy = near_content(content, "ask")
     if copy.get("question") is None:
         raise QueryKeyError("ask needs the key 'question'")
@@ -190,7 +197,7 @@ def ask_content(content: Any) -> dict[str, Any]:
 def bm25_content(
     query: str, properties: Sequence[str] | None, search_operator: SearchOperator | AnyDict | None = None
 ) -> dict[str, Any]:
-    """Return the content of `bm25`."""
+    """Return the dict for the `bm25` argument of a query."""
     if query is None:  # pyright: ignore[reportUnnecessaryComparison]
         raise wrong_type(query, "str", "bm25.query")
     return {"query": query, "properties": _names(properties), "searchOperator": search_operator}
@@ -234,7 +241,7 @@ def hybrid_content(
     fusion_type: HybridFusion | str | None,
     **options: Any,
 ) -> dict[str, Any]:
-    """Return the content of `hybrid`."""
+    """Check the options of a hybrid search, and return the dict for the `hybrid` argument of a query."""
     alpha, vector = from_text(alpha), from_text(vector) if isinstance(vector, str) else vector
     if alpha == 0 and isinstance(vector, Sized) and len(vector) == 0:  # keywords only
         vector = None
@@ -258,7 +265,7 @@ def hybrid_content(
 
 
 def checked_depth(depth: Any) -> int:
-    """Return the `depth` of a hybrid search, which must be a positive integer. Only this client knows that key."""
+    """Return the `depth` of a hybrid search, which must be a positive integer. Servers have no such option."""
     number = int(print_node(int_value(depth, "hybrid.depth")))
     if not 1 <= number < 2**31:
         raise QueryValueError(f"hybrid.depth is {number}: it must be between 1 and the server's QUERY_MAXIMUM_RESULTS")
@@ -266,17 +273,17 @@ def checked_depth(depth: Any) -> int:
 
 
 def group_by_content(properties: Sequence[str], groups: int, objects_per_group: int) -> dict[str, Any]:
-    """Return the content of `groupBy`."""
+    """Return the dict for the `groupBy` argument of a query."""
     return {"path": _names(properties), "groups": groups, "objectsPerGroup": objects_per_group}
 
 
 def _names(properties: Any) -> Any:
-    """An empty list means all properties."""
+    """Return `properties`, or None for an empty list, which means all properties."""
     return None if properties in ([], ()) else properties
 
 
 def sort_content(content: Any) -> list[Any]:
-    """Return the content of `sort` for one entry or a list of entries."""
+    """Check one sort dict or a list of sort dicts, and return a list for the `sort` argument of a query."""
     entries = [*content] if is_list_or_tuple(content) else [content]
     if not entries:
         raise QueryValueError("sort is an empty list: give at least one {'path': ['title'], 'order': 'asc'}")
@@ -289,7 +296,7 @@ def sort_content(content: Any) -> list[Any]:
 
 
 def rerank_field(property: str, query: str) -> FieldNode:
-    """Return the field `rerank` of `_additional`."""
+    """Return the AST node that selects `rerank { score }` in `_additional`."""
     given = {"property": property, "query": query}
     arguments = [argument_node(name, string_value(value, f"rerank.{name}")) for name, value in given.items()]
     return field_node("rerank", [field_node("score")], arguments=arguments)
@@ -298,7 +305,11 @@ def rerank_field(property: str, query: str) -> FieldNode:
 def provider_entries(
     provider: str | None, model: str | None, options: AnyDict | None, checker: ArgumentChecker
 ) -> list[tuple[str, ValueNode]]:
-    """Return the entry of a prompt that chooses the provider and its settings, or none for those of the class."""
+    """Return the entry for a `generate` prompt that selects a provider, such as `openai: {model: "..."}`.
+
+    The result is a list with one pair of a key and an AST node. Without `provider`, the list is empty, and the server
+    uses the generative module of the class.
+    """
     if provider is None:
         if model is not None or options:
             raise QueryTypeError('generate has a model or options, but no provider: add one, as in provider="openai"')
@@ -319,7 +330,7 @@ def generate_field(
     grouped_properties: Sequence[str] | None,
     provider: Sequence[tuple[str, ValueNode]] = (),
 ) -> FieldNode:
-    """Return the field `generate` of `_additional`."""
+    """Return the AST node that selects `generate` in `_additional`. `provider` comes from `provider_entries`."""
     if single_prompt is None and grouped_task is None:
         raise QueryTypeError("generate needs single_prompt or grouped_task")
     arguments: list[ArgumentNode] = []
@@ -337,7 +348,7 @@ def generate_field(
 
 
 def argument_text(name: str, content: Any) -> str:
-    """Check an argument of a query for objects and print it: "limit:3"."""
+    """Check an argument of a `Get` query and return it as GraphQL text, such as "limit:3"."""
     checker = default_checker()
     return print_node(argument_node(name, checker.argument(checker.tables.GET_ARGUMENTS, name, content)))
 
@@ -370,7 +381,7 @@ class Hybrid:
 
 @dataclass
 class GroupBy:
-    """v3's groups of hits. `str()` returns their text in a query."""
+    """v3's `groupBy` argument, which groups search results. `str()` returns its text in a query."""
 
     path: list[str]
     groups: int
@@ -387,7 +398,10 @@ Curve: TypeAlias = Literal["exp", "gauss", "linear"]
 
 
 class TimeDecay(TypedDict, total=False):
-    """Prefers dates near `origin`, which is now by default. At the distance `scale`, such as "7d", `decay` is left."""
+    """A boost condition that favors dates near `origin`, which defaults to now.
+
+    At the distance `scale`, such as "7d", the boost has dropped to the fraction `decay`.
+    """
 
     property: Required[str]
     scale: Required[str]
@@ -398,7 +412,10 @@ class TimeDecay(TypedDict, total=False):
 
 
 class NumericDecay(TypedDict, total=False):
-    """Prefers numbers near `origin`. At the distance `scale`, `decay` is left."""
+    """A boost condition that favors numbers near `origin`.
+
+    At the distance `scale`, the boost has dropped to the fraction `decay`.
+    """
 
     property: Required[str]
     origin: Required[float]
@@ -409,14 +426,17 @@ class NumericDecay(TypedDict, total=False):
 
 
 class PropertyValue(TypedDict, total=False):
-    """Prefers high numbers."""
+    """A boost condition that favors objects with a high value in a numeric property."""
 
     property: Required[str]
     modifier: Literal["log1p", "sqrt"]
 
 
 class BoostCondition(TypedDict, total=False):
-    """One of `filter`, `timeDecay`, `numericDecay` and `propertyValue`, with its weight among the conditions."""
+    """A condition of a boost: either `filter`, `timeDecay`, `numericDecay` or `propertyValue`.
+
+    `weight` is the weight of this condition relative to the other conditions.
+    """
 
     filter: Where | AnyDict
     timeDecay: TimeDecay
@@ -426,7 +446,10 @@ class BoostCondition(TypedDict, total=False):
 
 
 class Boost(TypedDict, total=False):
-    """Conditions that move objects up. `weight` is their share of the score, `depth` how many objects are compared."""
+    """The argument of `with_boost`: conditions that rank objects higher.
+
+    `weight` is the share of the conditions in the score. `depth` is the number of results that are ranked again.
+    """
 
     conditions: Required[Sequence[BoostCondition]]
     weight: float
@@ -434,7 +457,10 @@ class Boost(TypedDict, total=False):
 
 
 class Mmr(TypedDict):
-    """Chooses `limit` objects that differ. `balance` is the weight of the similarity to the search."""
+    """The options of maximal marginal relevance (MMR), which picks `limit` diverse search results.
+
+    `balance` is between 0 and 1. Higher values favor similarity to the search, and lower values favor diversity.
+    """
 
     limit: Required[int]
     balance: Required[float]
@@ -444,13 +470,14 @@ _ARGUMENTS = {"boost": Boost, "mmr": Mmr}
 _TYPE_NAMES: dict[Any, str] = {str: "String", int: "Int", float: "Float", AnyDict: "Where"}
 
 MESSAGE_ARGUMENTS = frozenset(_ARGUMENTS)
-"""The names of the arguments."""
+"""The names of the `Get` arguments that only search messages support, and the GraphQL API does not."""
 
 
 def ranking_node(name: str, content: Any, connection: object = None) -> ValueNode:
-    """Check the content of one of `MESSAGE_ARGUMENTS` and return its node.
+    """Check the dict of a "boost" or "mmr" argument and return its AST node.
 
-    If the connection's messages have gained keys for them, unknown keys are left to the translation, which knows those.
+    If the connection uses messages generated for a newer server, with more fields for boosts, selections or filters,
+    unknown keys pass here. They are checked when the query is translated to a search message.
     """
     tables: MessageTables = getattr(connection, "message_tables", INSTALLED)
     has_more = any(owner.startswith(("Boost", "Selection", "Filters")) for owner in tables.additions)
@@ -467,7 +494,10 @@ def _check(name: str, has_more: bool) -> Check:
 
 
 def _add_type(annotation: Any, tables: Any) -> str:
-    """Add an annotation of this module to tables like the generated ones, and return how they write it."""
+    """Add the input objects and enums of a Python type annotation to `tables`, and return its GraphQL-style type.
+
+    For example, `Required[Sequence[str]]` returns "[String]!". `tables` has the layout of the generated tables.
+    """
     origin, arguments = get_origin(annotation), get_args(annotation)
     if origin in {Required, Sequence}:
         return ("{}!" if origin is Required else "[{}]").format(_add_type(arguments[0], tables))

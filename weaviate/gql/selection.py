@@ -40,7 +40,7 @@ class LinkTo:
     properties: Properties
 
     def node(self) -> FieldNode:
-        """Return the field of the reference."""
+        """Return the AST node that selects the cross-reference and its properties."""
         linked_class = checked_name(self.linked_class, "the name of a class")
         link_on = checked_name(self.link_on, "the name of a property")
         selected = property_nodes(self.properties)
@@ -58,7 +58,7 @@ _ONLY_STRINGS = frozenset({str})
 
 
 def property_nodes(properties: Any) -> list[SelectionNode]:
-    """Return the fields for the properties of a query: texts such as "title", `LinkTo`, or a list of them."""
+    """Return the AST nodes that select `properties`: a string such as "title", a `LinkTo`, or a list of both kinds."""
     if properties is None:
         return []
     if is_list(properties) and _ONLY_STRINGS.issuperset(map(type, properties)):
@@ -197,7 +197,11 @@ class AdditionalSelection:
         self._properties: AdditionalProperties | None = None
 
     def add(self, properties: Any) -> None:
-        """Add to the selection. An `AdditionalProperties` replaces an earlier one and excludes the other forms."""
+        """Add fields to the `_additional` selection, in any form that `with_additional` accepts.
+
+        An `AdditionalProperties` object replaces an earlier object. Mixing it with strings, lists, dicts or tuples
+        raises `AdditionalPropertiesException`.
+        """
         if isinstance(properties, AdditionalProperties):
             named = [
                 node
@@ -214,7 +218,7 @@ class AdditionalSelection:
             self._nodes.extend(added)
 
     def add_node(self, node: SelectionNode) -> None:
-        """Add a field that goes with all forms."""
+        """Add a field such as `generate` or `rerank`, which may also be combined with `AdditionalProperties`."""
         self._nodes.append(node)
 
     def copy(self) -> AdditionalSelection:
@@ -224,7 +228,7 @@ class AdditionalSelection:
         return copy
 
     def selection(self) -> list[SelectionNode]:
-        """Return the field `_additional`, or nothing if it would be empty."""
+        """Return a list with the AST node of `_additional`, or an empty list if nothing is selected."""
         if self._properties is None and not self._nodes:
             return []
         names = [] if self._properties is None else self._properties.names()
@@ -233,7 +237,7 @@ class AdditionalSelection:
 
 
 def additional_nodes(properties: Any, checker: ArgumentChecker) -> list[SelectionNode]:
-    """Return the fields of `_additional`.
+    """Return the AST nodes of the fields that `properties` selects in `_additional`.
 
     `properties` is a name ("id"), a list of names, a dict of names and their fields
     (`{"classification": ["completed"]}`), or a pair of such a dict with one key and the arguments of that field.
@@ -302,7 +306,10 @@ def _field_with_fields(name: Any, selected: Any, arguments: Sequence[ArgumentNod
 
 
 def _check_fields(nodes: Iterable[SelectionNode], known: Mapping[str, ResultField], path: str) -> None:
-    """Raise for fields and arguments that are not in the tables. "*" is the table's entry for names of the user."""
+    """Raise `QueryValueError` for selected fields and arguments that do not match the generated table `known`.
+
+    A table with the key "*" has user-defined field names, and is not checked.
+    """
     if "*" in known:
         return
     for node in nodes:

@@ -66,21 +66,24 @@ _UNKNOWN_NAME = re.compile(
     r"(?:Unknown argument|Value|.* unknown field) '(\w+)'|Field '(\w+)' is not defined"
     r"|Cannot query field '(\w+)' on type '(?:\w+Additional\w*|\w+Fields|Aggregate\w+Obj)'"
 )
-"""Errors of graphql-core for unknown names, except those of properties."""
+"""Matches graphql-core's error messages for unknown names, except for unknown properties."""
 
 _CACHE_SIZE = 1024
 
 
 @dataclass(frozen=True)
 class ServerClasses:
-    """All that a server's GraphQL schema is made from. `definitions` has classes by their names and their aliases."""
+    """The class definitions and metadata of a server, from which its GraphQL schema is built.
+
+    `definitions` maps each class name and each alias to a class definition.
+    """
 
     definitions: dict[str, JsonObject]
     meta: JsonObject
     _valid: set[tuple[Any, ...]] = field(default_factory=set[tuple[Any, ...]], compare=False)
 
     def build(self, *, exact: bool = False) -> GraphQLSchema | None:
-        """Return the result of `build_server_schema`, or None if there are no classes."""
+        """Build the server's GraphQL schema with `build_server_schema`. Return None if there are no classes."""
         from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
         if not self.definitions:
@@ -92,11 +95,14 @@ class ServerClasses:
 
     @cached_property
     def schema(self) -> GraphQLSchema | None:
-        """The result of `build`."""
+        """The cached GraphQL schema, or None if there are no classes."""
         return self.build()
 
     def errors(self, document: DocumentNode, tables: MessageTables = INSTALLED) -> list[str]:
-        """Return everything in a document that does not fit. Those that differ only in values are validated once."""
+        """Validate a document against the schema and the class definitions, and return the error messages.
+
+        A successful GraphQL validation is cached for all documents that differ only in their literal values.
+        """
         if self.schema is None:
             return ["the server has no classes: create a class first"]
         shape, errors = document_shape(document), list[str]()
@@ -110,16 +116,16 @@ class ServerClasses:
 
 
 class SchemaCheck:
-    """Checks the queries of one credential.
+    """Validates queries against the cached schema that one set of credentials may see.
 
-    The schema is fetched again if a query does not fit, after the client changed it, and when it has expired.
+    The schema is fetched again if a query is invalid, after the client changed the schema, and when the cache expires.
     """
 
     def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
         self._catalog = catalog or Catalog(apis)
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[str]]:
-        """Return what does not fit the server's schema. `fresh` fetches it in any case."""
+        """Validate a query and return up to five error messages. `fresh` bypasses the cached schema."""
         (known, is_current), tables = self._catalog.recall(ServerClasses), self._catalog.apis.message_tables
         if is_current and not fresh and not known.errors(document, tables):
             return []
@@ -134,7 +140,7 @@ def read_server_classes() -> Flow[ServerClasses]:
 
 
 def _unless_equal(known: ServerClasses | None) -> Flow[ServerClasses]:
-    """Read the classes, and keep the schema that is built if they have not changed."""
+    """Fetch the server's classes. If they are unchanged, return `known`, to reuse its cached GraphQL schema."""
     found = yield from read_server_classes()
     return known if known is not None and known == found else found
 
@@ -144,14 +150,17 @@ def schema_errors() -> None:
 
 
 def is_about_addition(error: str, tables: MessageTables) -> bool:
-    """Return True for an error about a name that a client's messages have gained. The installed schema lacks those."""
+    """Return True if a validation error is about an unknown name that a newer server's messages have added.
+
+    `tables` describes the messages that the client uses. The built-in GraphQL schema lacks the added names.
+    """
     found = _UNKNOWN_NAME.match(error)
     return found is not None and tables.is_addition(next(filter(None, found.groups())))
 
 
 def _is_for_messages(error: GraphQLError) -> bool:
     """Return True if the error is about a multi-vector, or an argument that the client does not send by GraphQL."""
-    names = {*MESSAGE_ARGUMENTS, "bm25"}  # which aggregates lack
+    names = {*MESSAGE_ARGUMENTS, "bm25"}  # the schema has no bm25 for aggregates
     return any(
         node.name.value in names if isinstance(node, ArgumentNode) else isinstance(node, ListValueNode)
         for node in error.nodes or ()
@@ -161,7 +170,8 @@ def _is_for_messages(error: GraphQLError) -> bool:
 class _WithoutDepth(Visitor):
     """Removes the `depth` of hybrid searches, which only this client knows.
 
-    An aggregate with a depth sends its search as a query for objects. So the keys that only those have are removed too.
+    An aggregate with a depth sends its search as a query for objects. So `fusionType` and `targets`, which the schema
+    allows only in `Get`, are removed too.
     """
 
     def enter_argument(self, node: ArgumentNode, *_: object) -> object:
@@ -173,7 +183,10 @@ class _WithoutDepth(Visitor):
 
 
 def document_shape(node: Any) -> tuple[Any, ...]:
-    """Return everything in a document except the values of strings, numbers, booleans and vectors. Paths are names."""
+    """Return a cache key for a document: its structure without literal strings, numbers, booleans and vectors.
+
+    The strings in a `path` stay in the key, because they are property names.
+    """
     if isinstance(node, ObjectFieldNode) and node.name.value == "path":
         return ("path", *_steps(node.value))
     if isinstance(node, Node):
@@ -219,7 +232,7 @@ def class_fields(document: DocumentNode) -> list[FieldNode]:
 
 
 def _field_errors(query: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]:
-    """Yield missing tenants, unknown names in arguments, and filter values that don't fit."""
+    """Yield error messages for a query's missing tenant, unknown properties in arguments, and invalid filter values."""
     name = query.name.value
     if (definition := classes.get(name)) is None:
         return
@@ -230,7 +243,10 @@ def _field_errors(query: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]
 
 
 def argument_errors(name: str, arguments: Mapping[str, ValueNode], classes: Mapping[str, Any]) -> Iterator[str]:
-    """Yield unknown names in the arguments for a class, and filter values that don't fit."""
+    """Yield error messages for unknown properties, invalid sorts and invalid filter values in a query's arguments.
+
+    `name` is the queried class, and `classes` maps class names to their definitions.
+    """
     definition = classes[name]
     if "where" in arguments:
         yield from _where_errors(arguments["where"], name, classes, "where")
@@ -242,7 +258,7 @@ def argument_errors(name: str, arguments: Mapping[str, ValueNode], classes: Mapp
 
 
 def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str, str]]:
-    """Yield the properties that a query groups by or searches in, each with its place."""
+    """Yield (argument, property name) for each property that a query groups by or searches in."""
     groups = arguments.get("groupBy")
     for name in _steps(_entries(groups).get("path", groups))[:1]:
         if name not in _INTERNAL:
@@ -329,12 +345,12 @@ def _entries(node: ValueNode | None) -> dict[str, ValueNode]:
 
 
 def _items(node: ValueNode | None) -> Sequence[ValueNode]:
-    """Return the items of a list. GraphQL takes one value for a list."""
+    """Return the items of a list node. As in GraphQL, a single value counts as a list of one. None counts as empty."""
     return () if node is None else node.values if isinstance(node, ListValueNode) else [node]
 
 
 def _steps(path: ValueNode | None) -> list[str]:
-    """Return the strings of a list, or nothing if it has other items, such as variables."""
+    """Return the strings in a list node, or an empty list if any item is not a string, such as a variable."""
     items = _items(path)
     texts = [item.value for item in items if isinstance(item, StringValueNode)]
     return texts if len(texts) == len(items) else []

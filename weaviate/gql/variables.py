@@ -3,8 +3,9 @@
 For example, `valueText` reads a list only as a literal. From a variable, it becomes the string "[a b]":
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/common_filters/filters_types.go#L30-L45
 
-JSON has no enum values. The place of a variable and the generated tables tell which of its strings are enum values.
-Its declared type can't, because the names of types depend on the class and the server.
+JSON has no enum values, so some strings must be converted. The generated tables show whether the argument or key that
+uses a variable expects an enum. The variable's declared type can't be used for this, because type names depend on the
+class and the server.
 """
 
 from __future__ import annotations
@@ -39,11 +40,11 @@ if TYPE_CHECKING:
     from weaviate.gql.argument_checker import ArgumentChecker, QueryTables, ResultField
 
 _UNKNOWN = ""
-"""The type of a place that the tables do not list. Its value is written as JSON has it."""
+"""The type of an argument or key that is not in the generated tables. Its value is written as plain JSON data."""
 
 
 class _Place(NamedTuple):
-    """A field, in the form that the generated tables have for those of `_additional`."""
+    """The argument types and subfields of a field, in the format that the generated tables use for `_additional`."""
 
     arguments: Mapping[str, str]
     selection: Mapping[str, ResultField] | None
@@ -68,7 +69,7 @@ def inline_variables(
     if operation_name:
         operations = [node for node in operations if node.name and node.name.value == operation_name]
     if len(operations) != 1:
-        return document  # the answer has the error
+        return document  # the server reports the error
     inliner = _Inliner(_Variables(operations[0], values, checker))
     definitions = [inliner.rewrite(operations[0], _query_root(checker.tables))]
     fragments = [node for node in document.definitions if isinstance(node, FragmentDefinitionNode)]
@@ -78,7 +79,7 @@ def inline_variables(
 
 
 def _query_root(tables: QueryTables) -> ResultField:
-    """Return the fields of a query that can have enum values in their arguments. "*" stands for any name."""
+    """Return the tree of query fields with the types of their arguments, for finding enums. "*" matches any name."""
     of_object: dict[str, ResultField] = {"_additional": _Place({}, tables.ADDITIONAL)}
     of_object["*"] = _Place({}, of_object)  # a cross-reference
     get = _Place({}, {"*": _Place(tables.GET_ARGUMENTS, of_object)})
@@ -87,7 +88,10 @@ def _query_root(tables: QueryTables) -> ResultField:
 
 
 class _Variables:
-    """The variables of one operation. In all methods, `type_` is the type of a place in the generated tables."""
+    """Converts the variables of one operation to literal AST nodes.
+
+    In all methods, `type_` is the type that the generated tables expect where the value is used.
+    """
 
     def __init__(self, operation: OperationDefinitionNode, values: Mapping[str, Any], checker: ArgumentChecker) -> None:
         self._values = values
@@ -102,7 +106,7 @@ class _Variables:
             self._definitions[name] = definition
 
     def inlined(self, node: ValueNode, type_: str) -> ValueNode | None:
-        """Return a value without variables, or None if it is a variable without a value."""
+        """Return `node` with its variables replaced by values, or None if `node` is a variable without a value."""
         if isinstance(node, VariableNode):
             return self._variable(node, type_)
         if isinstance(node, VectorValueNode) and node.vector is not None:
@@ -128,7 +132,7 @@ class _Variables:
     def _variable(self, node: VariableNode, type_: str) -> ValueNode | None:
         name = node.name.value
         if name not in self._definitions:
-            return node  # the answer has the error
+            return node  # the server reports the error
         if self._values.get(name) is not None:
             return self._given(name, type_)
         default: ValueNode | None = self._definitions[name].default_value
@@ -146,7 +150,7 @@ class _Variables:
         return self._literals[name, type_]
 
     def _literal(self, value: Any, type_: str, path: str) -> ValueNode:
-        """Return the node of a value. Unlike builders, this keeps unknown keys: the answer has the error for them."""
+        """Convert a Python value to an AST node. Unlike builders, keep unknown keys for the server to report."""
         if hasattr(value, "tolist"):  # an array or a number of numpy
             value = value.tolist()
         if value is None:
@@ -171,7 +175,7 @@ class _Variables:
 
 
 def _named(type_: str) -> str:
-    """Return "Sort" for "[Sort]!"."""
+    """Return a type's name without list brackets and "!": "Sort" for "[Sort]!"."""
     return type_.strip("[]!")
 
 
@@ -185,7 +189,10 @@ def _no_value(name: str, reason: str) -> QueryValueError:
 
 
 class _Inliner(Visitor):
-    """Rewrites the arguments of an operation or a fragment. `spreads` has each fragment in use, with its place."""
+    """Replaces the variables in an operation or a fragment with their values.
+
+    `spreads` collects the name of each fragment in use, with the field in which it is first used.
+    """
 
     def __init__(self, variables: _Variables) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""Filters: the one definition for queries, batch deletes, classifications and typed classes.
+"""Check and convert `where` filters, for queries, batch deletes, classifications and typed classes.
 
 A filter compares a value, `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or combines other
 filters, `{"operator": "And", "operands": [...]}`.
@@ -50,7 +50,10 @@ _NO_OBJECT = {
         {"path": ["id"], "operator": "Equal", "valueText": f"00000000-0000-0000-0000-00000000000{n}"} for n in (0, 1)
     ],
 }
-"""No object has two ids. This stands for `ContainsAny` with an empty list, which servers take for stop words."""
+"""A filter that matches nothing, because no object has two ids.
+
+It replaces `ContainsAny` with an empty list, which servers mistake for a filter with only stop words.
+"""
 
 
 def where_node(
@@ -60,7 +63,7 @@ def where_node(
     given: Mapping[Any, Any] = checked_mapping(getattr(content, "content", content), path)
     if given.keys() <= _KEYS.keys():
         return object_node(_entries(given, checker, path, negated=negated))
-    types = checker.tables.INPUTS["Where"]  # those of a newer server may have more keys
+    types = checker.tables.INPUTS["Where"]  # the tables of a newer server may have more keys
     unknown = [key for key in given if key not in _KEYS and key not in types] if checker.strict else []
     known = {key: value for key, value in given.items() if key not in unknown}
     more = [
@@ -80,7 +83,7 @@ def where_node(
 
 
 def both_filters(first: ValueNode, second: ValueNode) -> ObjectValueNode:
-    """Join two filters by "and". The operands of an earlier join stay on one level, so that a loop nests nothing."""
+    """Combine two filters with And. If `first` is already an And, extend its operands to avoid deep nesting."""
     parts: dict[str, Any] = {item.name.value: item.value for item in cast("ObjectValueNode", first).fields}
     is_join = parts.keys() == {"operator", "operands"} and parts["operator"].value == "And"
     operands: Sequence[ValueNode] = parts["operands"].values if is_join else [first]
@@ -96,7 +99,7 @@ def _entries(
     if not given.get("path"):
         operands = _operands(given.get("operands"), operator, checker, path, negated=negated or operator.value == "Not")
         return [("operator", operator), ("operands", operands)]
-    # Servers refuse a path here, and an empty list of operands:
+    # Servers reject a path here, and an empty list of operands:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/filterext/parse.go#L80-L99
     if operator.value in COMBINING_OPERATORS:
         raise QueryValueError(f"{path}.operator is {operator.value}: give operands instead of path")
@@ -177,7 +180,10 @@ def rest_where(content: Where | AnyDict | Condition[Any], path: str = "where") -
 
 
 def refuse_misspelled_keys(content: Any) -> None:
-    """Raise if a key of a filter looks like a known one. Queries leave it out with a warning, and so match more."""
+    """Raise `QueryValueError` if a filter or any of its operands has an unknown key that resembles a valid key.
+
+    By default, queries only drop unknown keys with a warning, which can make a filter match more objects.
+    """
     known = [key.lower() for key in _KEYS]
     filters: list[tuple[Any, str]] = [(content, "where")]
     seen: set[int] = set()
