@@ -14,16 +14,21 @@ __all__ = [
 
 
 class _NoteProperties(wv.Properties):
-    additional = wv.Additional[typing.Literal["meaning"]]()
-    body: wv.Text = wv.Text("body")
-    tags: wv.TextList = wv.TextList("tags")
-    title: wv.Text = wv.Text("title")
+    additional = wv.strict.Additional["Note", typing.Literal["meaning"]]()
+    body: wv.strict.Words[typing.Literal["Note.body"], _NoteProperties] = wv.strict.Words("body")
+    digest: wv.strict.Words[typing.Literal["Note.digest"], _NoteProperties] = wv.strict.Words("digest")
+    """A hash of the note's row in that file."""
+    source: wv.strict.Words[typing.Literal["Note.source"], _NoteProperties] = wv.strict.Words("source")
+    """The key of the note in the customer's file."""
+    tags: wv.strict.TextList[typing.Literal["Note.tags"], _NoteProperties] = wv.strict.TextList("tags")
+    title: wv.strict.Words[typing.Literal["Note.title"], _NoteProperties] = wv.strict.Words("title")
 
 
-class Note(_NoteProperties, wv.Model):
+class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
     """A note of one customer."""
 
     __collection__ = "Note"
+    additional = wv.strict.Additional["Note", typing.Literal["meaning"]]()
     __multi_tenant__ = True
     __vectors__ = ("meaning",)
     uuid: wv.ObjectUuid = wv.ObjectUuid()
@@ -31,7 +36,11 @@ class Note(_NoteProperties, wv.Model):
         "description": "A note of one customer.",
         "moduleConfig": {"generative-openai": {}},
         "multiTenancyConfig": {"autoTenantCreation": true, "enabled": true},
-        "properties": {"tags": {"tokenization": "field"}},
+        "properties": {
+            "digest": {"description": "A hash of the note's row in that file.", "indexSearchable": false},
+            "source": {"description": "The key of the note in the customer's file."},
+            "tags": {"tokenization": "field"}
+        },
         "vectorConfig": {
             "meaning": {
                 "vectorIndexType": "hnsw",
@@ -45,12 +54,26 @@ class Note(_NoteProperties, wv.Model):
         return wv.VectorNames()
 
     @classmethod
-    def behind(cls, step: wv.Step[wv.R, Note], /) -> _NotePath[wv.R]:
+    def behind(cls, step: wv.strict.Step[wv.R, Note, wv.strict.Via], /) -> _NotePath[wv.R, wv.strict.Via]:
         """The properties of Note behind a reference."""
-        return _NotePath[wv.R].behind(step)
+        return _NotePath[wv.R, wv.strict.Via].behind(step)
+
+    if typing.TYPE_CHECKING:
+
+        @classmethod
+        def __tag__(cls) -> wv.strict.Tags[Note, _NoteProperties | wv.strict.Id]: ...
+        @classmethod
+        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id]: ...
+        @classmethod
+        def __select__(cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /) -> Note[wv.strict.Tag]: ...
+        def __widen__(
+            self, row: Note[wv.strict.Before], tag: wv.strict.Of[wv.strict.Tag], /
+        ) -> Note[wv.strict.Before | wv.strict.Tag]: ...
+        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate]: ...
+        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank]: ...
 
 
-class _NotePath(_NoteProperties, wv.Path[wv.R]):
+class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProperties]):
     """The properties of Note behind a reference."""
 
 

@@ -1,5 +1,5 @@
 # Made by `weaviate-codegen classes`. Not to be edited: run it again instead.
-# Schema: cce7831bec1ccf1b
+# Schema: 5050305cc7e2e9e1
 """Typed classes and `TypedClient`. Type checkers and editors read this file, Python reads the module beside it."""
 
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
@@ -17,6 +17,7 @@ import typing
 from weaviate import classes as wv
 from weaviate.classes.stub_types import dicts, queries
 from weaviate.classes.stub_types import arguments as _api_
+from weaviate.classes.stub_types import selected
 from collections.abc import AsyncIterator as _AsyncIterator_
 from collections.abc import Coroutine as _Coroutine_
 from collections.abc import Iterator as _Iterator_
@@ -87,6 +88,7 @@ from weaviate.classes.stub_types import TimeoutConfig as _TimeoutConfig_
 from weaviate.classes.stub_types import Typed as _Typed_
 from weaviate.classes.stub_types import UUID as _UUID_
 from weaviate.classes.stub_types import UpdateResult as _UpdateResult_
+from weaviate.classes.stub_types import UseHasWordsOrFieldTokenization as _UseHasWordsOrFieldTokenization_
 from weaviate.classes.stub_types import UuidSource as _UuidSource_
 from weaviate.classes.stub_types import VectorInput as _VectorInput_
 from weaviate.classes.stub_types import VectorSource as _VectorSource_
@@ -96,15 +98,20 @@ from weaviate.classes.stub_types import responses as _responses_
 from weaviate.classes.stub_types import AsyncRest as _AsyncRest_, Rest as _Rest_
 
 class _NoteProperties(wv.Properties):
-    additional = wv.Additional[typing.Literal["meaning"]]()
-    body: wv.Text = ...
-    tags: wv.TextList = ...
-    title: wv.Text = ...
+    additional = wv.strict.Additional["Note", typing.Literal["meaning"]]()
+    body: wv.strict.Words[typing.Literal["Note.body"], _NoteProperties] = ...
+    digest: wv.strict.Words[typing.Literal["Note.digest"], _NoteProperties] = ...
+    """A hash of the note's row in that file."""
+    source: wv.strict.Words[typing.Literal["Note.source"], _NoteProperties] = ...
+    """The key of the note in the customer's file."""
+    tags: wv.strict.TextList[typing.Literal["Note.tags"], _NoteProperties] = ...
+    title: wv.strict.Words[typing.Literal["Note.title"], _NoteProperties] = ...
 
-class Note(_NoteProperties, wv.Model):
+class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
     """A note of one customer."""
 
     __collection__ = "Note"
+    additional = wv.strict.Additional["Note", typing.Literal["meaning"]]()
     __multi_tenant__ = True
     __vectors__ = ("meaning",)
     uuid: wv.ObjectUuid = ...
@@ -120,11 +127,25 @@ class Note(_NoteProperties, wv.Model):
         ...
 
     @classmethod
-    def behind(cls, step: wv.Step[wv.R, Note], /) -> _NotePath[wv.R]:
+    def behind(cls, step: wv.strict.Step[wv.R, Note, wv.strict.Via], /) -> _NotePath[wv.R, wv.strict.Via]:
         """The properties of Note behind a reference."""
         ...
 
-class _NotePath(_NoteProperties, wv.Path[wv.R]):
+    if typing.TYPE_CHECKING:
+
+        @classmethod
+        def __tag__(cls) -> wv.strict.Tags[Note, _NoteProperties | wv.strict.Id]: ...
+        @classmethod
+        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id]: ...
+        @classmethod
+        def __select__(cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /) -> Note[wv.strict.Tag]: ...
+        def __widen__(
+            self, row: Note[wv.strict.Before], tag: wv.strict.Of[wv.strict.Tag], /
+        ) -> Note[wv.strict.Before | wv.strict.Tag]: ...
+        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate]: ...
+        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank]: ...
+
+class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProperties]):
     """The properties of Note behind a reference."""
 
 _State = _TypeVar_("_State", bound=queries.TenantMissing, covariant=True)
@@ -137,16 +158,16 @@ _SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.N
 _Vector = _TypeVar_("_Vector", bound=str)
 _Checks = _TypeVar_("_Checks")
 
-_Note_TextEnds: typing.TypeAlias = typing.Literal["body", "tags", "title"]
-_Note_IntEnds: typing.TypeAlias = typing.Literal["len(body)", "len(tags)", "len(title)"]
-_Note_NullEnds: typing.TypeAlias = typing.Literal["body", "tags", "title"]
+_Note_TextEnds: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
+_Note_IntEnds: typing.TypeAlias = typing.Literal["len(body)", "len(digest)", "len(source)", "len(tags)", "len(title)"]
+_Note_NullEnds: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
 _Note_Vectors = _TypedDict_("_Note_Vectors", {"meaning": list[float]})
 
-NoteProperty: typing.TypeAlias = typing.Literal["body", "tags", "title"]
+NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
 _Note_Selected: typing.TypeAlias = NoteProperty | dicts.Selected
-_Note_Names: typing.TypeAlias = typing.Literal["body", "tags", "title"]
-_Note_Texts: typing.TypeAlias = typing.Literal["body", "tags", "title"]
-_Note_Keywords: typing.TypeAlias = typing.Literal["body", "tags", "title", "body^2", "body^3", "body^4", "body^5", "body^10", "tags^2", "tags^3", "tags^4", "tags^5", "tags^10", "title^2", "title^3", "title^4", "title^5", "title^10"]
+_Note_Names: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
+_Note_Texts: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
+_Note_Keywords: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title", "body^2", "body^3", "body^4", "body^5", "body^10", "digest^2", "digest^3", "digest^4", "digest^5", "digest^10", "source^2", "source^3", "source^4", "source^5", "source^10", "tags^2", "tags^3", "tags^4", "tags^5", "tags^10", "title^2", "title^3", "title^4", "title^5", "title^10"]
 NoteNearImage: typing.TypeAlias = _api_.NearImage[typing.Literal["meaning"]]
 NoteNearObject: typing.TypeAlias = _api_.NearObject[typing.Literal["meaning"]]
 NoteNearText: typing.TypeAlias = _api_.NearText[typing.Literal["meaning"]]
@@ -177,11 +198,11 @@ else:
         operands: list[_Note_AnyFilter]
     class _Note_Filter(_Note_AnyFilter, dicts.Unfit): ...
 
-NoteData = _TypedDict_("NoteData", {"body": str | None, "tags": _SequenceNotStr_[str] | None, "title": str | None}, total=False)
-_Note_Input = _TypedDict_("_Note_Input", {"body": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
-NoteRow = _TypedDict_("NoteRow", {"body": str | None, "tags": list[str] | None, "title": str | None, "_additional": _api_.Additional[_Note_Vectors], "__typename": str})
-_Note_Stored = _TypedDict_("_Note_Stored", {"body": str, "tags": list[str], "title": str})
-_Note_Metrics = _TypedDict_("_Note_Metrics", {"body": _api_.TextMetrics, "tags": _api_.TextMetrics, "title": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy})
+NoteData = _TypedDict_("NoteData", {"body": str | None, "digest": str | None, "source": str | None, "tags": _SequenceNotStr_[str] | None, "title": str | None}, total=False)
+_Note_Input = _TypedDict_("_Note_Input", {"body": _ReadOnly_[str | None], "digest": _ReadOnly_[str | None], "source": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
+NoteRow = _TypedDict_("NoteRow", {"body": str | None, "digest": str | None, "source": str | None, "tags": list[str] | None, "title": str | None, "_additional": _api_.Additional[_Note_Vectors], "__typename": str})
+_Note_Stored = _TypedDict_("_Note_Stored", {"body": str, "digest": str, "source": str, "tags": list[str], "title": str})
+_Note_Metrics = _TypedDict_("_Note_Metrics", {"body": _api_.TextMetrics, "digest": _api_.TextMetrics, "source": _api_.TextMetrics, "tags": _api_.TextMetrics, "title": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy})
 
 NoteWhere: typing.TypeAlias = _Note_Comparison | _Note_Operands | dicts.ComputedFilter
 class _Note_Checks(queries.Checks[queries.Names[NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords], _api_.Arguments[typing.Literal["meaning"]]], typing.Protocol): ...
@@ -196,14 +217,14 @@ _KnownName: typing.TypeAlias = typing.Literal["Note"]
 _KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]
 _ClassWithoutTenants: typing.TypeAlias = typing.Never | type[queries.NeedsNoTenant]
 _NeedsTenant = _TypeVar_("_NeedsTenant", _KnownName, queries.NoTenant)
-_KnownSelection: typing.TypeAlias = _Sequence_[typing.Literal["body", "tags", "title"] | _LinkTo_]
+_KnownSelection: typing.TypeAlias = _Sequence_[typing.Literal["body", "digest", "source", "tags", "title"] | _LinkTo_]
 _ClassAndProperties = _TypeVar_("_ClassAndProperties", typing.Literal["Note"] | NoteProperty, bytes, int)
 _KnownVector: typing.TypeAlias = typing.Literal["", "meaning"]
 _ReferenceName: typing.TypeAlias = typing.Never
 ClassDefinition: typing.TypeAlias = dicts.ClassDefinition[_KnownName]
 PropertyDefinition: typing.TypeAlias = dicts.PropertyDefinition[_KnownName]
 SchemaDefinition: typing.TypeAlias = dicts.SchemaDefinition[_KnownName]
-_KnownProperties = _TypedDict_("_KnownProperties", {"body": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
+_KnownProperties = _TypedDict_("_KnownProperties", {"body": _ReadOnly_[str | None], "digest": _ReadOnly_[str | None], "source": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
 
 class _Backup(_Backup_, typing.Generic[_State, _ReadyClass]):
     @typing.overload
@@ -355,6 +376,8 @@ class _BatchUpdateObjects(typing.Generic[_State, _ReadyClass, _Rows, _Result]):
     @typing.overload
     def update_objects(self, class_name: type[_SameClass], changes: _AnyDict_ | _SameClass | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_SameClass] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
+    def update_objects(self, class_name: type[_SameClass], changes: _AnyDict_ | _SameClass | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_SameClass] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    @typing.overload
     def update_objects(self, class_name: typing.Literal["Note"], changes: _AnyDict_ | wv.Model | _Rows, *, where: NoteWhere | None = ..., exact: bool = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[typing.Any] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
     def update_objects(self, class_name: queries.UnknownClassOrWrongPropertiesOrNoTenant | queries.Rough | type[typing.Never], changes: _AnyDict_ | _A_ | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_A_] | None = ..., exact: bool = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_A_] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
@@ -371,6 +394,14 @@ class _BatchDeleteObjects(typing.Generic[_State, _ReadyClass, _Result]):
     def delete_objects(self, class_name: type[_SameClass], where: _Where_ | _AnyDict_ | _Condition_[_SameClass], output: dicts.Output = ..., dry_run: bool = ..., *, tenant: str | None, all: bool = ..., exact: bool = ...) -> _Result: ...
     @typing.overload
     def delete_objects(self, class_name: type[_SameClass], where: _Where_ | _AnyDict_ | _Condition_[_SameClass], output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = ..., exact: bool = ...) -> _Result: ...
+    @typing.overload
+    def delete_objects(self, class_name: type[_SameClassWithoutTenants], where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants, _UseHasWordsOrFieldTokenization_], output: dicts.Output = ..., dry_run: bool = ..., tenant: str | None = ..., *, all: bool = ..., exact: typing.Literal[True]) -> _Result: ...
+    @typing.overload
+    def delete_objects(self: _BatchDeleteObjects[queries.Ready, typing.Any, typing.Any], class_name: type[_SameClass], where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_], output: dicts.Output = ..., dry_run: bool = ..., tenant: str | None = ..., *, all: bool = ..., exact: typing.Literal[True]) -> _Result: ...
+    @typing.overload
+    def delete_objects(self, class_name: type[_SameClass], where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_], output: dicts.Output = ..., dry_run: bool = ..., *, tenant: str | None, all: bool = ..., exact: typing.Literal[True]) -> _Result: ...
+    @typing.overload
+    def delete_objects(self, class_name: type[_SameClass], where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_], output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = ..., exact: typing.Literal[True]) -> _Result: ...
     @typing.overload
     def delete_objects(self: _BatchDeleteObjects[queries.Ready, typing.Any, typing.Any], class_name: typing.Literal["Note"], where: NoteWhere, output: dicts.Output = ..., dry_run: bool = ..., tenant: str | None = ..., *, all: bool = ..., exact: bool = ...) -> _Result: ...
     @typing.overload
@@ -612,6 +643,12 @@ class _DataObjectIterate(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def iterate(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_SameClass]: ...
     @typing.overload
+    def iterate(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClassWithoutTenants]] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_SameClassWithoutTenants]: ...
+    @typing.overload
+    def iterate(self: _DataObjectIterate[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_SameClass]: ...
+    @typing.overload
+    def iterate(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_SameClass]: ...
+    @typing.overload
     def iterate(self: _DataObjectIterate[queries.Ready, typing.Any], class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_Note_Object]: ...
     @typing.overload
     def iterate(self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _Iterator_[_Note_Object]: ...
@@ -632,6 +669,12 @@ class _DataObjectExport(typing.Generic[_State, _ReadyClass]):
     def export(self: _DataObjectExport[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClass]: ...
     @typing.overload
     def export(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None, parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClass]: ...
+    @typing.overload
+    def export(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClassWithoutTenants]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClassWithoutTenants]: ...
+    @typing.overload
+    def export(self: _DataObjectExport[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClass]: ...
+    @typing.overload
+    def export(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None, parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClass]: ...
     @typing.overload
     def export(self: _DataObjectExport[queries.Ready, typing.Any], class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Literal["meaning"]] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_Note_Object]: ...
     @typing.overload
@@ -730,6 +773,12 @@ class _AsyncDataObjectIterate(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def iterate(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_SameClass]: ...
     @typing.overload
+    def iterate(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClassWithoutTenants]] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_SameClassWithoutTenants]: ...
+    @typing.overload
+    def iterate(self: _AsyncDataObjectIterate[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_SameClass]: ...
+    @typing.overload
+    def iterate(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_SameClass]: ...
+    @typing.overload
     def iterate(self: _AsyncDataObjectIterate[queries.Ready, typing.Any], class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., tenant: str | None = ..., include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_Note_Object]: ...
     @typing.overload
     def iterate(self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., tenant: str | None, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncIterator_[_Note_Object]: ...
@@ -750,6 +799,12 @@ class _AsyncDataObjectExport(typing.Generic[_State, _ReadyClass]):
     def export(self: _AsyncDataObjectExport[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClass]: ...
     @typing.overload
     def export(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., exact: bool = ..., properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None, parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClass]: ...
+    @typing.overload
+    def export(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClassWithoutTenants]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClassWithoutTenants]: ...
+    @typing.overload
+    def export(self: _AsyncDataObjectExport[queries.Ready, typing.Any], class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClass]: ...
+    @typing.overload
+    def export(self, class_name: type[_SameClass], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass, _UseHasWordsOrFieldTokenization_] | None = ..., exact: typing.Literal[True], properties: _Sequence_[str | _Selectable_[_SameClass]] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None, parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClass]: ...
     @typing.overload
     def export(self: _AsyncDataObjectExport[queries.Ready, typing.Any], class_name: typing.Literal["Note"], *, where: NoteWhere | None = ..., exact: bool = ..., properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Literal["meaning"]] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_Note_Object]: ...
     @typing.overload
@@ -772,6 +827,14 @@ class _AsyncDataObject(_DataObjectCreate[_State, _ReadyClass, _Coroutine_[typing
 class _QueryGet(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def get(self, class_name: _Computed_, properties: typing.Any = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _GetBuilder_: "Create a query for objects of a class that returns `properties` of each.\n\n>>> import weaviate\n>>> client = weaviate.Client(\":memory:\")\n>>> client.query.get(\"Article\", [\"title\"]).with_limit(2).build()\n'{Get{Article(limit:2){title}}}'\n\nA typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its\nobjects. By default, it selects the uuid and all properties but references and blobs."
+    @typing.overload
+    def get(self, class_name: selected.HasDefaultWithTenants[_SameClass, _Vector, _Checks, selected.Result], properties: None = ...) -> selected.SelectedGet[_SameClass, _Vector, selected.Result, typing.Never, _State, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.SelectsWithTenants[_SameClass, _Vector, _Checks, selected.Owner, selected.Tag, selected.Result], properties: selected.Items[selected.Owner, selected.Tag]) -> selected.SelectedGet[_SameClass, _Vector, selected.Result, typing.Never, _State, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.HasDefault[_SameClass, _Vector, _Checks, selected.Result], properties: None = ...) -> selected.SelectedGet[_SameClass, _Vector, selected.Result, typing.Never, queries.Ready, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.Selects[_SameClass, _Vector, _Checks, selected.Owner, selected.Tag, selected.Result], properties: selected.Items[selected.Owner, selected.Tag]) -> selected.SelectedGet[_SameClass, _Vector, selected.Result, typing.Never, queries.Ready, _Checks]: ...
     @typing.overload
     def get(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State, _Checks]: ...
     @typing.overload
@@ -808,6 +871,14 @@ class _Query(_QueryGet[_State, _ReadyClass], _QueryAggregate[_State, _ReadyClass
 class _AsyncQueryGet(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def get(self, class_name: _Computed_, properties: typing.Any = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncGetBuilder_: "Create a query for objects of a class that returns `properties` of each.\n\nA typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its\nobjects. By default, it selects the uuid and all properties but references and blobs."
+    @typing.overload
+    def get(self, class_name: selected.HasDefaultWithTenants[_SameClass, _Vector, _Checks, selected.Result], properties: None = ...) -> selected.AsyncSelectedGet[_SameClass, _Vector, selected.Result, typing.Never, _State, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.SelectsWithTenants[_SameClass, _Vector, _Checks, selected.Owner, selected.Tag, selected.Result], properties: selected.Items[selected.Owner, selected.Tag]) -> selected.AsyncSelectedGet[_SameClass, _Vector, selected.Result, typing.Never, _State, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.HasDefault[_SameClass, _Vector, _Checks, selected.Result], properties: None = ...) -> selected.AsyncSelectedGet[_SameClass, _Vector, selected.Result, typing.Never, queries.Ready, _Checks]: ...
+    @typing.overload
+    def get(self, class_name: selected.Selects[_SameClass, _Vector, _Checks, selected.Owner, selected.Tag, selected.Result], properties: selected.Items[selected.Owner, selected.Tag]) -> selected.AsyncSelectedGet[_SameClass, _Vector, selected.Result, typing.Never, queries.Ready, _Checks]: ...
     @typing.overload
     def get(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State, _Checks]: ...
     @typing.overload

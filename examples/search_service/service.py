@@ -1,9 +1,11 @@
-"""A search service for the notes of many customers: tenants, hybrid search and generation, made with FastAPI.
+"""A search service for the notes of many customers: tenants, hybrid search, pages and facets, made with FastAPI.
 
     uvicorn examples.search_service.service:app
 
 It runs in memory, with stand-ins for the models. Set WEAVIATE_URL for a server that has the modules of OpenAI.
-`notes.py` and `notes.pyi` come from `weaviate-codegen classes --client --schema notes.schema.json --out notes.py`.
+`sync.py` keeps the notes of a customer in step with a CSV file. This command writes `notes.py` and `notes.pyi`:
+
+    weaviate-codegen classes --strict --client --schema notes.schema.json --out notes.py
 """
 
 import os
@@ -13,13 +15,21 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, FastAPI, HTTPException, Path, Query, Request
-from pydantic import BaseModel
+from fastapi.responses import JSONResponse
+from pydantic import BaseModel, Field
 
-from weaviate.classes import pick, require
+from weaviate.classes import Condition, pick, require
+from weaviate.exceptions import TenantNotFoundError
 from weaviate.local import HashingVectorizer, echo_generator
 
 from . import notes
 from .notes import AsyncTenantClient, AsyncTypedClient, Note
+
+DEPTH = 1000
+"""The number of notes that a search ranks. All pages, the total and the facets come from this one ranking."""
+
+PROPERTIES = (Note.title.boost(2), Note.body)
+"""The properties in which a search looks for keywords."""
 
 
 class Draft(BaseModel):
@@ -36,6 +46,33 @@ class Hit(BaseModel):
     id: UUID
     title: str
     relevance: float = require(Note.additional.score)
+
+
+class Facets(BaseModel):
+    """The number of notes on all pages of a search, and how many of them have each of the most frequent tags."""
+
+    total: int
+    tags: dict[str, int]
+
+
+class Search(BaseModel):
+    """The query parameters of a search. Without `max_distance`, every note is a hit, and only the order differs."""
+
+    words: str
+    tag: str | None = None
+    max_distance: float | None = Field(None, gt=0, le=2)
+
+    @property
+    def where(self) -> Condition[Note] | None:
+        """The filter of the search."""
+        return Note.tags.contains_any([self.tag]) if self.tag else None
+
+
+class PagedSearch(Search):
+    """A search, with the number and the size of a page."""
+
+    page: int = Field(1, ge=1, le=DEPTH)
+    limit: int = Field(10, ge=1, le=100)
 
 
 class Source(BaseModel):
@@ -74,8 +111,6 @@ async def customer_client(
 ) -> AsyncTenantClient:
     """Return a client for the notes of one customer. A real service takes the customer from its authentication."""
     client: AsyncTypedClient = request.app.state.weaviate
-    if request.method == "GET" and not await client.schema.tenant_exists(Note, customer):
-        raise HTTPException(404, f"{customer} has no notes")
     return client.with_options(tenant=customer)
 
 
@@ -99,12 +134,26 @@ async def read_note(client: Client, uuid: UUID) -> Note:
 
 
 @router.get("/search")
-async def search(
-    client: Client, words: str, tag: str | None = None, limit: Annotated[int, Query(ge=1, le=100)] = 10
-) -> list[Hit]:
-    """Search by keywords and by meaning."""
-    query = client.query.get(Note).with_hybrid(words, properties=[Note.title.boost(2), Note.body], target="meaning")
-    return await query.with_where(Note.tags.contains_any([tag]) if tag else None).with_limit(limit).into(Hit).do()
+async def search(client: Client, wanted: Annotated[PagedSearch, Query()]) -> list[Hit]:
+    """Return a page of a search by keywords and by meaning."""
+    query = client.query.get(Note).with_where(wanted.where)
+    query = query.with_hybrid(
+        wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH
+    )
+    offset = (wanted.page - 1) * wanted.limit
+    return await query.with_offset(offset).with_limit(wanted.limit).into(Hit).do()
+
+
+@router.get("/facets")
+async def facets(client: Client, wanted: Annotated[Search, Query()]) -> Facets:
+    """Count the hits of the same search. The counts are the same for every page, so ask once."""
+    query = client.query.aggregate(Note).with_where(wanted.where)
+    query = query.with_hybrid(
+        wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH
+    )
+    top_tags = Note.tags.agg.top_occurrences(10)
+    [row] = await query.with_meta_count().with_fields(top_tags).do()
+    return Facets(total=row.count, tags={each.value: each.occurs for each in row[top_tags] or ()})
 
 
 @router.get("/answer")
@@ -117,3 +166,9 @@ async def answer(client: Client, question: str) -> Answer:
 
 app = FastAPI(lifespan=lifespan)
 app.include_router(router)
+
+
+@app.exception_handler(TenantNotFoundError)
+async def unknown_customer(request: Request, _error: TenantNotFoundError) -> JSONResponse:
+    """Answer 404 on every route. The first note of a customer creates the tenant."""
+    return JSONResponse({"detail": f"{request.path_params['customer']} has no notes"}, 404)

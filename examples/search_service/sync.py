@@ -1,0 +1,93 @@
+"""Make the notes of a customer equal to a CSV file: add new rows, update changed ones, and delete the missing ones.
+
+    WEAVIATE_URL=http://localhost:8080 python -m examples.search_service.sync anna notes.csv
+
+The file has the columns source, title, body and tags. `source` is the key, and `tags` are separated by semicolons.
+Run it as often as you like: an unchanged row is neither written nor embedded. Notes without a source are left alone.
+"""
+
+import asyncio
+import csv
+import hashlib
+import json
+import sys
+from pathlib import Path
+from typing import NamedTuple
+
+from weaviate.exceptions import BatchError, TenantNotFoundError
+
+from .notes import AsyncTenantClient, Note
+from .service import new_client
+
+COLUMNS = ("source", "title", "body", "tags")
+
+
+class Changes(NamedTuple):
+    """The number of notes that a sync has added, updated and deleted."""
+
+    added: int
+    updated: int
+    deleted: int
+
+
+def read_notes(path: Path) -> dict[str, Note]:
+    """Return the notes of a file by their source. Raises ValueError for a file that looks damaged."""
+    notes: dict[str, Note] = {}
+    with path.open(encoding="utf-8-sig", newline="") as file:
+        for number, row in enumerate(csv.DictReader(file, strict=True), 1):
+            if any(row.get(column) is None for column in COLUMNS):
+                raise ValueError(f"row {number} of {path} must have the columns {', '.join(COLUMNS)}")
+            source, title, body, tags = (row[column] for column in COLUMNS)
+            if not source.strip() or source in notes:
+                raise ValueError(f"row {number} of {path} needs a source of its own, not {source!r}")
+            digest = hashlib.sha256(json.dumps([title, body, tags]).encode()).hexdigest()
+            tag_list = [tag for tag in tags.split(";") if tag]
+            notes[source] = Note(source=source, title=title, body=body, tags=tag_list, digest=digest)
+    if not notes:
+        raise ValueError(f"{path} has no rows. A sync with it would delete all notes of the customer")
+    return notes
+
+
+async def stored_digests(client: AsyncTenantClient) -> dict[str, str | None]:
+    """Return the digest of each stored note by its source. Titles and bodies are not transferred."""
+    notes = client.data_object.iterate(Note, properties=[Note.source, Note.digest])
+    try:
+        return {note.source: note.digest async for note in notes if note.source}
+    except TenantNotFoundError:
+        return {}  # a new customer
+
+
+async def sync(client: AsyncTenantClient, path: Path) -> Changes:
+    """Write the differences between a file and the stored notes. After an error, the next run writes the rest."""
+    wanted = read_notes(path)
+    stored = await stored_digests(client)
+
+    new = [note for source, note in wanted.items() if source not in stored]
+    changed = [note for source, note in wanted.items() if source in stored and stored[source] != note.digest]
+    missing = [source for source in stored if source not in wanted]
+
+    if new:
+        imported = await client.batch.import_objects(new, Note, uuid=Note.source)
+        if imported.failed:
+            raise BatchError(imported.failed)
+    if changed:
+        # Unlike an import, an update keeps the vector if the title and the body stay the same.
+        updated = await client.batch.update_objects(Note, changed, uuid=Note.source)
+        if updated.failed:
+            raise BatchError(updated.failed)
+    if missing:
+        # Without exact=True, the server compares words, and "a.pdf" also matches "b.pdf".
+        deleted = await client.batch.delete_objects(Note, Note.source.contains_any(missing), exact=True, all=True)
+        if deleted["results"]["failed"]:
+            raise RuntimeError(f"{deleted['results']['failed']} notes were not deleted")
+    return Changes(len(new), len(changed), len(missing))
+
+
+async def main(customer: str, path: Path) -> Changes:
+    """Sync the notes of one customer on the server of the service."""
+    async with new_client() as client:
+        return await sync(client.with_options(tenant=customer), path)
+
+
+if __name__ == "__main__":
+    print(asyncio.run(main(sys.argv[1], Path(sys.argv[2]))))
