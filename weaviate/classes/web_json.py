@@ -9,6 +9,8 @@ from weaviate._core.arguments import with_lists
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from weaviate.types import JsonObject
 
 _STRING, _NUMBER, _OBJECT = {"type": "string"}, {"type": "number"}, {"type": "object"}
@@ -43,9 +45,15 @@ def core_schema(kind: type) -> Any:
     """Return pydantic's description of a typed class."""
     from pydantic_core import core_schema
 
-    return core_schema.is_instance_schema(
-        kind, serialization=core_schema.plain_serializer_function_ser_schema(to_json, when_used="json")
+    # A plain serializer would ignore `include` and `exclude`, and with them FastAPI's `response_model_exclude`.
+    serializer = core_schema.wrap_serializer_function_ser_schema(
+        _serialize, schema=core_schema.any_schema(), when_used="json"
     )
+    return core_schema.is_instance_schema(kind, serialization=serializer)
+
+
+def _serialize(record: Any, serialize_dict: Callable[[JsonObject], Any]) -> Any:
+    return serialize_dict(to_json(record))
 
 
 def to_json(record: Any) -> JsonObject:

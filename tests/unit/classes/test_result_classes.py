@@ -204,6 +204,13 @@ def test_typed_objects_are_json_for_pydantic_and_fastapi(client):
     assert TypeAdapter(list[Article]).dump_python(articles, mode="json") == expected
 
 
+def test_pydantic_leaves_out_the_excluded_properties_of_a_typed_object():
+    article, adapter = Article(title="Tides", word_count=3), TypeAdapter(Article)
+
+    assert adapter.dump_json(article, include={"title"}) == b'{"title":"Tides"}'
+    assert "title" not in adapter.dump_python(article, mode="json", exclude={"title"})
+
+
 def test_a_result_is_written_back_without_new_properties_or_references(client):
     hit_class = create_model("Hit", uuid=(str, ...), distance=(float, ...), has_authors=(list[str], ...))
     (hit,) = client.query.get(Article).with_near_vector([1, 0], target="body_vector").into(hit_class).do()
