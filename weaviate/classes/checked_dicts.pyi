@@ -129,7 +129,7 @@ class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], tot
     target_vectors: Sequence[_Name]
     targets: _Targets
     searches: Sequence[_Search]
-    max_vector_distance: float
+    max_vector_distance: float | None
     bm25_search_operator: _Operator
     depth: int | None
 

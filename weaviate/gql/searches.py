@@ -217,7 +217,7 @@ class HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
     target_vectors: Sequence[Name | OtherName]
     targets: Targets | AnyDict
     searches: Sequence[HybridSearch | AnyDict]
-    max_vector_distance: float
+    max_vector_distance: float | None
     bm25_search_operator: SearchOperator | AnyDict
     depth: int | None
 
