@@ -124,6 +124,11 @@ class Warnings:
         "More objects may be within the distance than the server returns: {} at most, its setting "
         "QUERY_MAXIMUM_RESULTS. Lower the distance, or divide the objects by a filter.",
     )
+    depth_cut_off = _Warning(
+        UserWarning,
+        "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the default of its "
+        "setting QUERY_MAXIMUM_RESULTS. More objects may match. Lower the depth, or raise that setting.",
+    )
     slow_workaround = _Warning(
         UserWarning,
         "Slow query: the workaround for {0} makes the server read about {2:,} objects of {1} each time. {3} "

@@ -66,6 +66,9 @@ HYBRID_RESULTS = 100
 DEFAULT_GROUPS = 100
 """The most groups that an aggregate without a limit returns from one shard."""
 
+DEFAULT_OCCURRENCES = 5
+"""The most values that `topOccurrences` without a limit returns from one shard."""
+
 # Filters and sorts
 
 RANGE_PAGE = Fault(
@@ -173,6 +176,18 @@ HYBRID_PAGE = Fault(
     " reaches beyond them, so it may be short, or repeat and skip objects. Give all pages the same depth, as in"
     " with_hybrid(..., depth=1000)."
 )
+KEYWORD_TIES = Fault(
+    "can repeat and skip objects in the pages of this keyword search of {}, because objects on two pages have the same"
+    " score. Use with_hybrid(query, alpha=0, depth=1000), which gives all pages one order."
+)
+AUTOCUT_PAGE = Fault(
+    "applies autocut to each page of this search of {} by itself, so the pages end at different jumps and can skip"
+    " objects. Get all results with one query without an offset, or use with_hybrid with a depth."
+)
+GROUP_PAGE = Fault(
+    "groups other objects for each page of this search of {}, so the pages can repeat and skip groups. Get all groups"
+    " with one query without an offset."
+)
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )
@@ -216,6 +231,10 @@ HYBRID_COUNT = Fault(
 GROUP_LIMIT = Fault(
     f"returns only the {DEFAULT_GROUPS} largest groups of an aggregate of {{}} that has no limit, so groups may be"
     " missing. Set the number of groups with with_limit."
+)
+COUNTS_OF_SHARDS = Fault(
+    "can count too few objects for the groups or the topOccurrences of this aggregate of {}: each shard counts only its"
+    " own most frequent values. Set a limit that is above the number of different values."
 )
 GROUP_BY_REFERENCE = Fault(
     "fails to group a filtered or searched aggregate by the reference '{}'. Group by a plain property."

@@ -135,7 +135,7 @@ class Workaround(ABC):
     """The fault, which has the affected versions. None for all versions."""
     kinds: ClassVar[frozenset[Kind]]
     triggers: ClassVar[frozenset[str]]
-    """Arguments, keys of a search, or operators. A query that has none of them is not even read."""
+    """Arguments, keys of a search, operators, or `topOccurrences`. A query that has none of them is not even read."""
     is_optional: ClassVar[bool] = True
     """False if `repairs=False` does not turn it off, because it only warns or the server can't do without it."""
 

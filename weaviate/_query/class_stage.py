@@ -111,6 +111,8 @@ def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
 
 def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
     """Return True if the query for a class has one of some words. An offset counts only together with a filter."""
+    if "topOccurrences" in triggers and _selects_top_occurrences(node):
+        return True
     if not node.arguments:
         return False
     arguments = {each.name.value: each.value for each in node.arguments}
@@ -122,6 +124,10 @@ def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
         return True
     searches = [value for name, value in arguments.items() if name.startswith("near")]
     return any(each.name.value in triggers for near in searches for each in getattr(near, "fields", ()))
+
+
+def _selects_top_occurrences(node: FieldNode) -> bool:
+    return any(each.name.value == "topOccurrences" for parent in fields_of(node) for each in fields_of(parent))
 
 
 def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:

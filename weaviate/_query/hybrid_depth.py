@@ -23,8 +23,10 @@ from weaviate._query.staged_query import INVALID_QUERY, answer_to
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.searches import SEARCHES, checked_depth
 from weaviate.search.argument_types import check_query
-from weaviate.search.fields import Field, Selection, entries, node_of, selected_fields
+from weaviate.search.fields import SelectedField, Selection, entries, node_of, selected_fields
+from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_object
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -34,7 +36,7 @@ if TYPE_CHECKING:
     from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.types import JsonObject
 
-Ask: TypeAlias = "Callable[[Sequence[Field]], StageFlow[JsonObject]]"
+Ask: TypeAlias = "Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]"
 """A function that sends the document with the given root fields, and returns its answer."""
 
 _REASON = "a hybrid search with a depth"
@@ -43,9 +45,9 @@ _DEFAULT_LIMIT = 100
 """The size of a page without a limit. It is the same as in other queries."""
 
 _ADDITIONAL = "_additional"
-_ID = Field("id", "id", {}, None)
-_SCORE = Field("score", "score", {}, None)
-_RERANK_SCORE = Field("score", "_score", {}, None)
+_ID = SelectedField("id", "id", {}, None)
+_SCORE = SelectedField("score", "score", {}, None)
+_RERANK_SCORE = SelectedField("score", "_score", {}, None)
 
 _SEARCH_VALUES = frozenset({"certainty", "distance", "explainScore", "id", "queryProfile", "score"})
 """The fields of `_additional` that the first request returns."""
@@ -84,7 +86,7 @@ def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
     except INVALID_QUERY:
         return None
 
-    def ask(changed: Sequence[Field]) -> StageFlow[JsonObject]:
+    def ask(changed: Sequence[SelectedField]) -> StageFlow[JsonObject]:
         return answer_to(query.with_roots([node_of(root) for root in changed], _REASON))
 
     return answer_with_depth(roots, ask)
@@ -106,7 +108,7 @@ def _warn_of_deep_page(node: FieldNode) -> None:
         server_faults.HYBRID_PAGE.warn(node.name.value)
 
 
-def answer_with_depth(roots: Sequence[Field], ask: Ask) -> StageFlow[JsonObject] | None:
+def answer_with_depth(roots: Sequence[SelectedField], ask: Ask) -> StageFlow[JsonObject] | None:
     """Return the flow that answers a document, or None if no hybrid search in the document has a depth.
 
     Raises `QueryValueError` or `QueryTypeError` for a wrong depth, or for an argument that can't be combined with one.
@@ -116,12 +118,12 @@ def answer_with_depth(roots: Sequence[Field], ask: Ask) -> StageFlow[JsonObject]
     return _answer(roots, searches, ask) if searches else None
 
 
-def _has_depth(query: Field) -> bool:
+def _has_depth(query: SelectedField) -> bool:
     hybrid = query.arguments.get("hybrid")
     return is_object(hybrid) and hybrid.get("depth") is not None
 
 
-def _answer(roots: Sequence[Field], searches: Sequence[_Search], ask: Ask) -> StageFlow[JsonObject]:
+def _answer(roots: Sequence[SelectedField], searches: Sequence[_Search], ask: Ask) -> StageFlow[JsonObject]:
     """Send the other queries of a document together, and then the requests of each search."""
     answer: JsonObject = {"data": {}}
     if others := without_queries(roots, {(search.root.key, search.field.key) for search in searches}):
@@ -138,7 +140,7 @@ def _answer(roots: Sequence[Field], searches: Sequence[_Search], ask: Ask) -> St
 class _Search:
     """The query for one class, in `Get` or `Aggregate`, whose hybrid search has a depth."""
 
-    def __init__(self, root: Field, field: Field, ask: Ask) -> None:
+    def __init__(self, root: SelectedField, field: SelectedField, ask: Ask) -> None:
         self.root = root
         self.field = field
         self._ask = ask
@@ -186,12 +188,14 @@ class _Search:
         _cap_counts(rows, query, len(uuids))
         return rows
 
-    def _ranking(self, arguments: JsonObject, values: Iterable[Field]) -> StageFlow[list[JsonObject]]:
+    def _ranking(self, arguments: JsonObject, values: Iterable[SelectedField]) -> StageFlow[list[JsonObject]]:
         """Run the search. Return the `_additional` of each result, with its id, its score and `values`, best first."""
         selected = {each.name: each for each in (_ID, _SCORE, *values)}
-        additional = Field(_ADDITIONAL, _ADDITIONAL, {}, Selection(tuple(selected.values())))
+        additional = SelectedField(_ADDITIONAL, _ADDITIONAL, {}, Selection(tuple(selected.values())))
         search = replace(self.field, arguments={**arguments, "hybrid": self._hybrid, "limit": self._depth})
         rows = yield from self._send("Get", selecting(search, [additional]))
+        if len(rows) == MOST_RESULTS < self._depth:  # only a search with a vector part fails for such a depth
+            Warnings.depth_cut_off(self._depth, MOST_RESULTS)
         # Servers order equal scores differently from version to version, and 1.24 from request to request:
         # https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/traverser/hybrid/hybrid_fusion.go#L149-L155
         ranking = sorted((row[_ADDITIONAL] for row in rows), key=lambda hit: (-float(hit["score"]), hit["id"]))
@@ -203,7 +207,7 @@ class _Search:
     def _only(self, *names: str) -> JsonObject:
         return {name: self._arguments[name] for name in names if name in self._arguments}
 
-    def _send(self, root_name: str, field: Field) -> StageFlow[list[JsonObject]]:
+    def _send(self, root_name: str, field: SelectedField) -> StageFlow[list[JsonObject]]:
         """Return the rows of a query. The query has the user's keys, so the paths in its errors are the user's too."""
         answer = yield from self._ask([selecting(replace(self.root, name=root_name), [field])])
         if answer.get("errors"):
@@ -211,7 +215,7 @@ class _Search:
         return list(section(answer.get("data"), self.root.key).get(field.key) or ())
 
 
-def _cap_counts(rows: Sequence[JsonObject], query: Field, most: int) -> None:
+def _cap_counts(rows: Sequence[JsonObject], query: SelectedField, most: int) -> None:
     """Lower each `meta { count }` to the number of uuids in the filter. See `server_faults.COUNT_BY_UUIDS`."""
     metas = [field for field in query.fields if field.name == "meta"]
     places = [(meta.key, field.key) for meta in metas for field in meta.fields if field.name == "count"]
@@ -228,14 +232,16 @@ class _PageSelection:
     A hit is the `_additional` of one result of the search.
     """
 
-    def __init__(self, query: Field) -> None:
+    def __init__(self, query: SelectedField) -> None:
         self._additional = [field for field in query.fields if field.name == _ADDITIONAL]
         properties = [field for field in query.fields if field.name != _ADDITIONAL]
         inner = [item for field in self._additional for item in field.fields]
         self.search_values = [replace(item, key=item.name) for item in inner if item.name in _SEARCH_VALUES]
         self.needs_objects = bool(properties) or len(self.search_values) < len(inner)
         # Each `_additional` gets the uuid, because GraphQL servers read only one of them if there are several.
-        with_uuids = [_for_objects(field) for field in self._additional or [Field(_ADDITIONAL, _ADDITIONAL, {}, None)]]
+        with_uuids = [
+            _for_objects(field) for field in self._additional or [SelectedField(_ADDITIONAL, _ADDITIONAL, {}, None)]
+        ]
         self._uuid_keys = [field.key for field in with_uuids]
         self.objects_query = selecting(query, [*properties, *with_uuids])
 
@@ -256,7 +262,7 @@ class _PageSelection:
             return [{key: value for key, value in row.items() if key != _ADDITIONAL} for row, _ in pairs]
         return self._completed(pairs)
 
-    def _selected(self, name: str) -> list[tuple[str, Field]]:
+    def _selected(self, name: str) -> list[tuple[str, SelectedField]]:
         """Return the fields of `_additional` that have this name, each after the key of its `_additional`."""
         return [(field.key, item) for field in self._additional for item in field.fields if item.name == name]
 
@@ -274,14 +280,14 @@ class _PageSelection:
         return [row for row, _ in pairs]
 
 
-def _for_objects(additional: Field) -> Field:
+def _for_objects(additional: SelectedField) -> SelectedField:
     """Return an `_additional` for the second request: without the search's values, with the uuid and rerank score."""
     kept = [item for item in additional.fields if item.name not in _SEARCH_VALUES]
     scored = [selecting(item, [*item.fields, _RERANK_SCORE]) if item.name == "rerank" else item for item in kept]
     return selecting(additional, [UUID, *scored])
 
 
-def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rerank: Field) -> None:
+def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rerank: SelectedField) -> None:
     """Sort rows by the reranker's score, and remove the client's copy of it. Equal scores keep the ranking's order."""
     scores: dict[str, float] = {}
     for row, hit in pairs:
@@ -290,7 +296,7 @@ def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rera
     pairs.sort(key=lambda pair: -scores[pair[1]["id"]])
 
 
-def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, generate: Field) -> None:
+def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, generate: SelectedField) -> None:
     """Move the text or the error of a grouped task to `first`, which is the `_additional` of the page's first row.
 
     The server has put them into the first row of its own order.

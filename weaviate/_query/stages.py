@@ -15,12 +15,13 @@ from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_
 from weaviate._query.hybrid_depth import with_hybrid_depth
 from weaviate._query.look_ups import uuids_of
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
-from weaviate._query.workarounds.cut_counts import HybridCount, ManyGroups
+from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
+from weaviate._query.workarounds.search_pages import AutocutPage, GroupPage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
 from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
 from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
@@ -48,6 +49,9 @@ FOR_EACH_CLASS = ForEachClass(
     HybridAggregate,
     HybridCount,
     ManyGroups,
+    CountsOfShards,
+    AutocutPage,
+    GroupPage,
     CountByUuids,
     OldWords,
     OtherTexts,

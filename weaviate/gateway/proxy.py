@@ -42,7 +42,7 @@ from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.fields import Field, document_of, selected_fields
+from weaviate.search.fields import SelectedField, document_of, selected_fields
 from weaviate.search.known_names import KnownNames
 from weaviate.types import is_list, is_object
 
@@ -126,7 +126,7 @@ class _Query:
     def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
         """Return the flow that answers a query with a hybrid search that sets `depth`, or None for other queries."""
 
-        def ask(roots: Sequence[Field]) -> Flow[JsonObject]:
+        def ask(roots: Sequence[SelectedField]) -> Flow[JsonObject]:
             return answer_by_messages(QueryDocument(document_of(roots)), names)
 
         try:

@@ -1,4 +1,4 @@
-"""Warnings for aggregates that the server has cut at a limit which the user did not set.
+"""Warnings for aggregates whose counts or groups the server has cut at a limit.
 
 `OpenDistance` and `GeoFilter` warn about the limits of vector indexes and of geo filters.
 """
@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING
 from weaviate._core import server_faults
 from weaviate._core.definitions import section
 from weaviate._query.class_request import Workaround, rows_of
+from weaviate.gql.document import fields_of, key_of
+from weaviate.search.fields import entries
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
@@ -66,3 +68,51 @@ class ManyGroups(Workaround):
         if len(rows) >= server_faults.DEFAULT_GROUPS:
             server_faults.GROUP_LIMIT.warn(request.class_name)
         return rows
+
+
+class CountsOfShards(Workaround):
+    """Warn of groups or top occurrences whose counts lack the objects of some shards.
+
+    Symptom: each shard returns only its own most frequent values, up to the limit, and the server adds up those counts.
+    The server does not cut the merged list. So a list that is longer than the limit shows that the shards differ.
+    Remedy: none without changing the request.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/shard_combiner.go#L280-L291
+    """
+
+    name = "counts in several shards"
+    fault = server_faults.COUNTS_OF_SHARDS
+    kinds = frozenset({"Aggregate"})
+    triggers = frozenset({"groupBy", "topOccurrences"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        return "groupBy" in request.arguments or bool(_top_occurrences(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        rows = yield from rows_of(request)
+        is_cut = "groupBy" in request.arguments and request.limit is not None and len(rows) > request.limit
+        # `AggregateTranslation` shortens the top occurrences in a reply to a message, and gives this warning itself.
+        for property_key, key, limit in _top_occurrences(request):
+            is_cut = is_cut or any(len(section(row, property_key).get(key) or ()) > limit for row in rows)
+        if is_cut:
+            server_faults.COUNTS_OF_SHARDS.warn(request.class_name)
+        return rows
+
+
+def _top_occurrences(request: ClassRequest) -> list[tuple[str, str, int]]:
+    """Return the key of the property, the key of the field and the limit for each `topOccurrences` of an aggregate.
+
+    If a property has several of these fields, each gets the highest limit, because servers compute one list for all.
+    """
+    places = [
+        (parent, each)
+        for parent in fields_of(request.given)
+        for each in fields_of(parent)
+        if each.name.value == "topOccurrences"
+    ]
+    limits: dict[str, int] = {}
+    for parent, each in places:
+        given = entries(each.arguments or (), {}).get("limit")
+        limit = given if type(given) is int else server_faults.DEFAULT_OCCURRENCES
+        limits[parent.name.value] = max(limit, limits.get(parent.name.value, 0))
+    return [(key_of(parent), key_of(each), limits[parent.name.value]) for parent, each in places]

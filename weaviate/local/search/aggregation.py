@@ -25,8 +25,6 @@ if TYPE_CHECKING:
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
-DEFAULT_OCCURRENCES = 5
-
 
 def aggregate(
     server: ServerState, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
@@ -217,7 +215,7 @@ class Statistics:
 
     def _top_occurrences(self, limit: int | None) -> list[dict[str, Any]]:
         counts = sorted(Counter(self.values).items(), key=lambda pair: (-pair[1], pair[0]))
-        most = DEFAULT_OCCURRENCES if limit is None else max(limit, 0)
+        most = server_faults.DEFAULT_OCCURRENCES if limit is None else max(limit, 0)
         return [{"value": value, "occurs": occurs} for value, occurs in counts[:most]]
 
     def _share(self, name: str) -> float | None:

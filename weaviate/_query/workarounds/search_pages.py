@@ -1,0 +1,62 @@
+"""Warnings for the pages of a search that don't fit together. `hybrid_depth.py` warns about deep hybrid pages."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate.search.thresholds import asks_for_all
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+
+
+class AutocutPage(Workaround):
+    """Warn of a search with autocut and an offset.
+
+    Symptom: the server looks for the jumps in the results of each request, so each page is cut at another place.
+    Remedy: none without changing the request.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L441-L448
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2286-L2287
+    """
+
+    name = "pages with autocut"
+    fault = server_faults.AUTOCUT_PAGE
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"autocut"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        return request.arguments.get("autocut", 0) > 0 and _is_later_page(request)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        server_faults.AUTOCUT_PAGE.warn(request.class_name)
+        return rows_of(request)
+
+
+class GroupPage(Workaround):
+    """Warn of a search with groups and an offset.
+
+    Symptom: the server groups other objects for each page, so the pages repeat and skip groups.
+    Remedy: none without changing the request.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L24
+    """
+
+    name = "pages of groups"
+    fault = server_faults.GROUP_PAGE
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"groupBy"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        return "groupBy" in request.arguments and _is_later_page(request)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        server_faults.GROUP_PAGE.warn(request.class_name)
+        return rows_of(request)
+
+
+def _is_later_page(request: ClassRequest) -> bool:
+    """Return True for a search with an offset above 0. A search for all objects within a distance has no pages."""
+    return request.offset > 0 and bool(request.searches) and not asks_for_all(request.arguments)
