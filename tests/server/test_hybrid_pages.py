@@ -1,4 +1,4 @@
-"""With a depth, the pages, the total and the facets of a hybrid search come from one ranking."""
+"""The pages, the total and the facets of a hybrid search with a depth, and the warnings for those that servers cut."""
 
 import random
 from collections import Counter
@@ -16,14 +16,20 @@ SEARCH = {"query": "printer", "vector": [1.0, 0.5, 0.0, 0.0], "alpha": 0.5}
 @pytest.fixture
 def name(client, make_class):
     """Tickets of one tenant. Many have equal keyword scores, and 60 have the keyword only in their note."""
-    properties = prop("subject", "text"), prop("note", "text"), prop("status", "text"), prop("team", "int")
+    properties = (
+        prop("subject", "text"),
+        prop("note", "text"),
+        prop("status", "text"),
+        prop("team", "int"),
+        prop("n", "int"),
+    )
     name = make_class(*properties, multiTenancyConfig={"enabled": True}, vectorIndexType="flat")
     client.schema.add_class_tenants(name, ["anna"])
     draw = random.Random(1)
     with client.batch(raise_on_error=True) as batch:
         for n in range(OBJECTS):
             texts = {"subject": "printer" + " word" * (n % 9)} if n < 200 else {"subject": "desk", "note": "printer"}
-            values = texts | {"status": "closed" if n % 4 == 0 else "open", "team": n % 3}
+            values = texts | {"status": "closed" if n % 4 == 0 else "open", "team": n % 3, "n": n}
             batch.add_data_object(values, name, uid(n * 97 % OBJECTS), [draw.gauss(0, 1) for _ in range(4)], "anna")
     return name
 
@@ -99,3 +105,34 @@ def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name)
     within = rows(tickets.with_hybrid(**near, depth=1000).with_limit(1000))
     total = rows(client.query.aggregate(name).with_hybrid(**near, depth=1000).with_meta_count())
     assert 100 < len(within) == total[0]["meta"]["count"] < OBJECTS
+
+
+def test_pages_with_autocut_or_groups_and_more_than_100_groups_warn(client, name):
+    near = client.query.get(name, ["n"]).with_near_vector(SEARCH["vector"]).with_limit(60)
+    cut = near.copy().with_autocut(1)
+    grouped = near.copy().with_group_by(["team"], 3, 1).with_additional("group { count }")
+    numbers = client.query.aggregate(name).with_group_by_filter(["n"]).with_meta_count()
+
+    assert len(rows(cut.with_offset(0))) < 60
+    assert len(rows(grouped.with_offset(0))) == 3
+    assert len(rows(numbers.copy().with_limit(OBJECTS))) == OBJECTS
+    with pytest.warns(UserWarning, match="applies autocut to each page"):
+        assert rows(cut.with_offset(60))  # although the first page has ended at the jump
+    with pytest.warns(UserWarning, match="groups other objects for each page"):
+        rows(grouped.with_offset(1))
+    with pytest.warns(UserWarning, match="only the 100 largest groups"):
+        assert len(rows(numbers)) == 100
+
+
+@pytest.mark.not_for("memory", "http_without_graphql", "file", reason="local mode counts all shards together")
+def test_counts_warn_if_the_shards_have_different_top_values(client, make_class):
+    name = make_class(prop("tag", "text"), shardingConfig={"desiredCount": 2})
+    client.batch.import_objects([{"tag": f"tag{n}"} for n in range(40)], name)
+    tags = client.query.aggregate(name)
+    groups = tags.copy().with_group_by_filter(["tag"]).with_meta_count()
+
+    tags.copy().with_fields("tag { topOccurrences(limit: 40) { occurs } }").do()
+    groups.with_limit(40).do()
+    for query in tags.with_fields("tag { topOccurrences { occurs } }"), groups.with_limit(5):
+        with pytest.warns(UserWarning, match="each shard counts only its own most frequent values"):
+            query.do()

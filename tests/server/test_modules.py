@@ -194,6 +194,29 @@ def test_a_grouped_task_reads_the_objects_in_their_order(world, search):
     assert calls["embed"] <= (2 if "within" in search or "certainty" in search else 1)
 
 
+def test_a_hybrid_page_with_a_depth_pays_for_one_embedding_and_its_own_objects(world):
+    page = world.reports().with_hybrid("waves", depth=200).with_limit(4).with_offset(150).with_additional("score")
+
+    def run(query):
+        answer, calls = world.ours(query)
+        return rows_of(answer), calls
+
+    plain, _ = run(page)
+    generated, calls = run(page.copy().with_generate(single_prompt="Say {title}", grouped_task="Sum up"))
+    reranked, reranking = run(page.copy().with_additional(RERANK).with_generate(grouped_task="Sum up"))
+    failed, _ = run(page.copy().with_generate(single_prompt="Say {title}", grouped_task="fail"))
+
+    titles = [row["title"] for row in plain]
+    assert (calls, reranking) == ({"embed": 1, "generate": 5}, {"embed": 1, "rerank": 4, "generate": 1})
+    assert [text.partition(" {")[0] for text in texts(generated)] == [f"Say {title}" for title in titles]
+    scores = [row["_additional"]["rerank"][0]["score"] for row in reranked]
+    assert scores == sorted(scores, reverse=True)
+    assert sorted(row["title"] for row in reranked) == sorted(titles)
+    for rows, field in (generated, "groupedResult"), (reranked, "groupedResult"), (failed, "error"):
+        results = [(row["_additional"]["generate"] or {}).get(field) for row in rows]
+        assert [result is not None for result in results] == [True, False, False, False]
+
+
 @pytest.mark.parametrize("search", ["limit", "distance and limit", "sorted"])
 @pytest.mark.parametrize(
     "generation",

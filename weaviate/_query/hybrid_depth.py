@@ -21,6 +21,7 @@ from weaviate._query.conditions import by_uuids, narrowed
 from weaviate._query.distance_searches import UUID, FailedRequestError, selecting, with_rows, without_queries
 from weaviate._query.staged_query import INVALID_QUERY, answer_to
 from weaviate.exceptions import QueryValueError
+from weaviate.gql.document import query_document
 from weaviate.gql.searches import SEARCHES, checked_depth
 from weaviate.search.argument_types import check_query
 from weaviate.search.fields import SelectedField, Selection, entries, node_of, selected_fields
@@ -82,7 +83,7 @@ def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
                 _warn_of_deep_page(node)
         if not has_depth:
             return None
-        roots = selected_fields(query.ast(), {}, query.operation_name).of_any().fields
+        roots = selected_fields(query_document(*query.roots()), {}, None).fields
     except INVALID_QUERY:
         return None
 

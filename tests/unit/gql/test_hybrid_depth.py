@@ -1,0 +1,156 @@
+"""The requests of a hybrid search with a depth, and the warnings for pages and counts that a server cuts."""
+
+import httpx
+import pytest
+
+import weaviate
+from tests.local.conftest import uid
+from tests.unit.support import client_of
+from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.local import ProductionWarning
+
+SEARCH = {"query": "printer", "vector": [1.0, 0.0]}
+OPEN = {"path": ["status"], "operator": "Equal", "valueText": "open"}
+
+
+@pytest.fixture(scope="module")
+def client():
+    """120 tickets with equal keyword scores. The lower its number, the nearer a ticket is to the search."""
+    with weaviate.Client(":memory:") as client:
+        rows = [{"subject": "printer", "status": "open", "n": n, "vector": [1.0, n / 50]} for n in range(120)]
+        client.batch.import_objects(rows, "Ticket")
+        yield client
+
+
+def tickets(client, **more):
+    return client.query.get("Ticket", ["n"]).with_hybrid(**SEARCH, **more)
+
+
+def reply(rows, root="Get"):
+    return httpx.Response(200, json={"data": {root: {"Ticket": rows}}})
+
+
+def hits(*scores):
+    return reply([{"_additional": {"id": uid(n), "score": score}} for n, score in scores])
+
+
+def objects(*numbers):
+    return reply([{"n": n, "_additional": {"_uuid": uid(n)}} for n in numbers])
+
+
+def test_only_the_objects_of_the_page_are_read_and_equal_scores_are_ordered_by_uuid():
+    client, server = client_of(hits((5, "0.9"), (3, "0.5"), (2, "0.5"), (1, "0.5")), objects(2, 1))
+
+    answer = tickets(client, depth=500).with_where(OPEN).with_limit(2).with_offset(1).do()
+
+    search, read = (request.read().decode().replace('\\"', "") for request in server.requests)
+    assert answer == {"data": {"Get": {"Ticket": [{"n": 1}, {"n": 2}]}}}
+    assert "limit:500" in search
+    assert "{_additional{id score}}" in search
+    assert [word for word in ("depth", "offset") if word in search] == []
+    assert [n for n in (1, 2, 3, 5) if uid(n) in read] == [1, 2]
+    assert "hybrid" not in read
+    assert "valueText:open" in read
+
+
+def test_an_object_that_is_gone_before_the_second_request_is_left_out():
+    client, _ = client_of(hits((1, "0.9"), (2, "0.8")), objects(2))
+
+    answer = tickets(client, depth=500).with_additional("score").do()
+
+    assert answer["data"]["Get"]["Ticket"] == [{"n": 2, "_additional": {"score": "0.8"}}]
+
+
+def test_an_empty_page_and_a_page_of_uuids_take_one_request():
+    client, server = client_of(hits((1, "0.9")), hits((1, "0.9")))
+    only_uuids = client.query.get("Ticket").with_additional("id").with_hybrid(**SEARCH, depth=500)
+
+    assert tickets(client, depth=500).with_offset(1).do()["data"]["Get"]["Ticket"] == []
+    assert only_uuids.do()["data"]["Get"]["Ticket"] == [{"_additional": {"id": uid(1)}}]
+    assert len(server.requests) == 2
+
+
+def test_a_document_can_have_a_depth_beside_other_queries_with_aliases_and_fragments(client):
+    search = 'hybrid: {query: "printer", vector: [1.0, 0.0], depth: 110}'
+    text = f"""{{
+        Get {{ last: Ticket({search}, offset: 109) {{ ...number }} first: Ticket(limit: 1, where: {{
+            path: ["n"], operator: Equal, valueNumber: 0}}) {{ ...number }} }}
+        Aggregate {{ Ticket({search}, objectLimit: 105) {{ all: meta {{ count }} }} }}
+    }} fragment number on Ticket {{ number: n }}"""
+
+    for each in client, client.with_options(repairs=False):
+        data = each.query.raw(text)["data"]
+        assert data["Get"]["first"] == [{"number": 0}]
+        assert [list(row) for row in data["Get"]["last"]] == [["number"]]
+        assert data["Aggregate"] == {"Ticket": [{"all": {"count": 105}}]}
+
+
+def test_the_error_of_a_search_has_the_path_of_the_users_query(client):
+    answer = client.query.aggregate("Ticket").with_hybrid(**SEARCH, depth=10_001).with_meta_count().do()
+
+    assert answer["data"] == {"Aggregate": {"Ticket": None}}
+    assert [error["path"] for error in answer["errors"]] == [["Aggregate", "Ticket"]]
+
+
+def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
+    client = weaviate.Client(":memory:", additional_config=weaviate.Config(validation="schema"))
+    client.data_object.create({"subject": "printer"}, "Ticket", vector=[1.0, 0.0])
+    count = client.query.aggregate("Ticket").with_meta_count()
+
+    answer = count.with_hybrid(**SEARCH, fusion_type="rankedFusion", depth=10).do()
+
+    assert answer["data"]["Aggregate"]["Ticket"] == [{"meta": {"count": 1}}]
+    with pytest.raises(QueryValueError, match="has no property subjekt"):
+        count.with_hybrid(**SEARCH, properties=["subjekt"], depth=10).do()
+
+
+@pytest.mark.parametrize(
+    ("name", "add"),
+    [
+        ("after", lambda query: query.with_after(uid(1))),
+        ("bm25", lambda query: query.with_bm25("desk")),
+        ("groupBy", lambda query: query.with_group_by(["status"], 2, 2)),
+        ("mmr", lambda query: query.with_mmr(3)),
+        ("nearVector", lambda query: query.with_near_vector([1.0, 0.0])),
+        ("sort", lambda query: query.with_sort({"path": ["n"], "order": "asc"})),
+    ],
+)
+def test_clauses_that_do_not_fit_a_depth_raise_before_anything_is_sent(name, add):
+    client, server = client_of()
+
+    with pytest.raises(QueryValueError, match=f"depth can't be combined with {name}: "):
+        add(tickets(client, depth=500)).do()
+    assert server.requests == []
+
+
+def test_a_depth_is_a_positive_integer_or_none(client):
+    assert tickets(client, depth=None).build() == tickets(client).build()
+    with pytest.raises(QueryValueError, match=r"hybrid\.depth is 0"):
+        tickets(client, depth=0)
+    with pytest.raises(QueryTypeError, match=r"hybrid\.depth must be int"):
+        client.query.raw('{Get{Ticket(hybrid:{query:"printer" depth:1.5}){n}}}')
+
+
+def test_a_depth_that_the_server_has_cut_in_silence_warns():
+    client, _ = client_of(hits(*((n, "1") for n in range(10_000))))
+
+    with pytest.warns(UserWarning, match="has the depth 20,000, but the server returned only 10,000"):
+        client.query.get("Ticket").with_additional("id").with_hybrid("printer", alpha=0, depth=20_000).do()
+
+
+def test_a_hybrid_aggregate_warns_unless_its_count_shows_that_nothing_was_cut(client):
+    search = client.query.aggregate("Ticket").with_hybrid(**SEARCH)
+    search.copy().with_meta_count().with_object_limit(100).do()
+    client.query.aggregate("Ticket").with_hybrid("desk", alpha=0, vector=[1.0, 0.0]).with_meta_count().do()
+
+    for query in search.copy().with_meta_count(), search.copy().with_fields("n { mean }"):
+        with pytest.warns(UserWarning, match="only the best 100 results"):
+            query.do()
+
+
+def test_local_mode_warns_of_keyword_pages_that_divide_equal_scores(client):
+    query = client.query.get("Ticket", ["n"]).with_bm25("printer").with_limit(10)
+    query.with_offset(0).do()
+
+    with pytest.warns(ProductionWarning, match=r"Use with_hybrid\(query, alpha=0, depth=1000\)"):
+        query.with_offset(10).do()
