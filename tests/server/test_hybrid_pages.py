@@ -107,6 +107,16 @@ def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name)
     assert 100 < len(within) == total[0]["meta"]["count"] < OBJECTS
 
 
+def test_keyword_pages_repeat_objects_with_equal_scores_unless_they_have_a_depth(client, name):
+    tickets = client.query.get(name, ["n"])
+
+    plain = pages(tickets.copy().with_bm25("printer", ["subject"]), 5, 20)
+    ranked = pages(tickets.with_hybrid("printer", alpha=0, properties=["subject"], depth=1000), 5, 20)
+
+    assert len({row["n"] for page in plain for row in page}) < 20
+    assert len({row["n"] for page in ranked for row in page}) == 20
+
+
 def test_pages_with_autocut_or_groups_and_more_than_100_groups_warn(client, name):
     near = client.query.get(name, ["n"]).with_near_vector(SEARCH["vector"]).with_limit(60)
     cut = near.copy().with_autocut(1)

@@ -177,7 +177,7 @@ HYBRID_PAGE = Fault(
     " with_hybrid(..., depth=1000)."
 )
 KEYWORD_TIES = Fault(
-    "can repeat and skip objects in the pages of this keyword search of {}, because objects on two pages have the same"
+    "can repeat and skip objects in the pages of a keyword search of {} if objects on two pages have the same"
     " score. Use with_hybrid(query, alpha=0, depth=1000), which gives all pages one order."
 )
 AUTOCUT_PAGE = Fault(

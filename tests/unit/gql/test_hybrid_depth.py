@@ -7,7 +7,6 @@ import weaviate
 from tests.local.conftest import uid
 from tests.unit.support import client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError
-from weaviate.local import ProductionWarning
 
 SEARCH = {"query": "printer", "vector": [1.0, 0.0]}
 OPEN = {"path": ["status"], "operator": "Equal", "valueText": "open"}
@@ -146,11 +145,3 @@ def test_a_hybrid_aggregate_warns_unless_its_count_shows_that_nothing_was_cut(cl
     for query in search.copy().with_meta_count(), search.copy().with_fields("n { mean }"):
         with pytest.warns(UserWarning, match="only the best 100 results"):
             query.do()
-
-
-def test_local_mode_warns_of_keyword_pages_that_divide_equal_scores(client):
-    query = client.query.get("Ticket", ["n"]).with_bm25("printer").with_limit(10)
-    query.with_offset(0).do()
-
-    with pytest.warns(ProductionWarning, match=r"Use with_hybrid\(query, alpha=0, depth=1000\)"):
-        query.with_offset(10).do()

@@ -194,10 +194,7 @@ class ObjectSearch:
             raise Refusal(f"offset must not be negative, {self.offset} was given")
         limit = self.limit()
         ranking = self.ranking(argument["query"], argument, argument.get("searchOperator"))
-        ranked = self.cut(self.ranked(ranking, self.offset + limit))
-        found = ranked[self.offset :]
-        if self.offset and found and found[0][1] == ranked[self.offset - 1][1]:
-            self.server.store.faults.append(server_faults.KEYWORD_TIES.about(self.collection.name))
+        found = self.cut(self.ranked(ranking, self.offset + limit))[self.offset :]
         return self.grouped(
             [
                 self.document_row(document, score=score, explain=partial(ranking.explained, document))
