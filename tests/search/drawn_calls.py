@@ -19,6 +19,7 @@ from tests.search.calls import (
     distance_of,
 )
 from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value
+from tests.search.hybrid_calls import draw_hybrid_walk
 from tests.search.plain_answers import RANGES
 from tests.search.program_parts import uid
 
@@ -147,6 +148,7 @@ class Calls:
 
     def read(self) -> Call:
         weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 3}
+        weights[self._hybrid_walk] = 200 if self.server.mostly_hybrid else 2
         return self.draw.choices(list(weights), list(weights.values()))[0]()
 
     def write(self, *, may_fail: bool = False) -> Call:
@@ -202,6 +204,9 @@ class Calls:
         query = self._query()
         sort = self._sort(query["where"]) if self.draw.random() < 0.7 else ()
         return OffsetWalk(**query, sort=sort, returned=self._returned(), pages=self.draw.randint(2, 5))
+
+    def _hybrid_walk(self) -> Call:
+        return draw_hybrid_walk(self, self._query(), self._returned()) or self._offset_walk()
 
     def _key_walk(self) -> Call:
         if "objectTtlConfig" in self.definition:  # a page of only expired objects has no last key

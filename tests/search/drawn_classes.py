@@ -21,6 +21,8 @@ class Abilities:
     async_indexing: bool = False
     has_own_process: bool = True
     """False for a server that other tests use too. It has default settings, and is never restarted."""
+    mostly_hybrid: bool = False
+    """True if nearly all reads should be the pages of a hybrid search with a depth."""
 
     def since(self, version: str) -> bool:
         return self.version >= version

@@ -5,6 +5,7 @@
     python -m tests.search.explore --only python --maximum-results 40 --async-indexing
     python -m tests.search.explore --case 100017
     python -m tests.search.explore --local
+    python -m tests.search.explore --only python --hybrid
     python -m tests.search.explore --record
 
 It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
@@ -31,6 +32,7 @@ import tempfile
 import time
 from collections import Counter
 from contextlib import contextmanager
+from dataclasses import replace
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -125,6 +127,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--async-indexing", action="store_true", help="turn it on, and draw dynamic indexes")
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
+    parser.add_argument("--hybrid", action="store_true", help="draw mostly hybrid pages with a depth")
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()
     if arguments.local and arguments.maximum_results != 10_000:
@@ -154,6 +157,7 @@ def main() -> None:
 def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
     version = LOCAL_VERSION if arguments.local else arguments.version
     abilities = Abilities(version, arguments.maximum_results, arguments.async_indexing, not arguments.as_in_tests)
+    abilities = replace(abilities, mostly_hybrid=arguments.hybrid)
     if arguments.local:
         yield Exploration(None, abilities)
         return

@@ -92,6 +92,8 @@ class Exploration:
             options.append("--async-indexing")
         if not server.has_own_process:
             options.append("--as-in-tests")
+        if server.mostly_hybrid:
+            options.append("--hybrid")
         return f"python -m tests.search.explore {' '.join(options)}"
 
     def _shrunk(self, verdict: Verdict, end: float) -> Verdict:
