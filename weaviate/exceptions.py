@@ -55,11 +55,11 @@ ERROR_CODE_EXPLANATION: Mapping[int, str] = {
     401: "The server needs valid credentials: pass auth_client_secret=weaviate.AuthApiKey(key) to the client.",
     413: "The request was larger than the server or a proxy before it allows: send smaller batches.",
 }
-"""Explanations in the messages of `UnexpectedStatusCodeException`, by status."""
+"""The explanation that `UnexpectedStatusCodeException` adds to its message, for each HTTP status."""
 
 
 class HasStatusAndBody(Protocol):
-    """A response of this package or of requests."""
+    """The interface of an HTTP response that exceptions need. Responses of this package and of requests have it."""
 
     @property
     def status_code(self) -> int:
@@ -79,7 +79,8 @@ class HasStatusAndBody(Protocol):
 class WeaviateBaseError(Exception):
     """The base class of all exceptions of this package.
 
-    `result` is set by errors that end `batch.import_objects`: what was stored until then, and what was not.
+    If an error ends `batch.import_objects`, its attribute `result` says which objects were stored until then, and which
+    failed. `batch.update_objects` sets `result` in the same way. For other errors, `result` is None.
     """
 
     result: ImportResult | None = None
@@ -104,6 +105,7 @@ class WeaviateBaseError(Exception):
 
 
 def _restore(kind: type[WeaviateBaseError], arguments: tuple[Any, ...], attributes: dict[str, Any]) -> object:
+    """Recreate a pickled exception without calling `__init__`, whose parameters differ from the stored `args`."""
     error = kind.__new__(kind, *arguments)
     error.args = arguments
     error.__dict__.update(attributes)
@@ -127,16 +129,17 @@ class ReadOnlyShardError(WeaviateBaseError):
 
 
 def _single_cause(errors: Iterable[Any]) -> Cause | None:
-    """Return the known cause among the errors of a response. Return None if there is no such cause, or several."""
+    """Return the known cause among the errors of a response. Return None if no cause is known, or if causes differ."""
     causes = {cause_of(message_of(error)) for error in errors} - {None}
     return causes.pop() if len(causes) == 1 else None
 
 
 class WeaviateConnectionError(WeaviateBaseError, ConnectionError):
-    """There is no complete response: the connection failed, was refused or was closed.
+    """The client received no complete response, because the connection failed, was refused or was closed.
 
-    `sent` is False if the request did not reach the server. `is_lasting` is True if a retry can't help, because the
-    URL has the wrong scheme or the certificate is not trusted. `attempts` is the number of times that it was tried.
+    `sent` is False if the request did not reach the server. `is_lasting` is True if a retry can't help, because the URL
+    has the wrong scheme or the certificate is not trusted. `attempts` is the number of times that the client tried the
+    request.
     """
 
     sent: bool = True
@@ -145,11 +148,11 @@ class WeaviateConnectionError(WeaviateBaseError, ConnectionError):
 
 
 RequestsConnectionError = WeaviateConnectionError
-"""The name in older versions of the v3 client."""
+"""The name of `WeaviateConnectionError` in older versions of the v3 client."""
 
 
 class WeaviateTimeoutError(WeaviateConnectionError, TimeoutError):
-    """The request timed out. `is_total` is True if the total timeout of the call is over."""
+    """The request timed out. `is_total` is True if the total timeout for the call and its retries has expired."""
 
     is_total: bool = False
 
@@ -162,7 +165,7 @@ def _decoded_or_none(response: HasStatusAndBody) -> Any:
 
 
 def redirect_advice(response: HasStatusAndBody) -> str:
-    """Return where a response redirects to, and which URL the client needs. Empty for other responses."""
+    """Return a sentence that names the target of a redirect and the URL to use. Return "" for other responses."""
     location: str = getattr(response, "headers", {}).get("location") or ""
     if not 300 <= response.status_code < 400 or not location:
         return ""
@@ -175,7 +178,8 @@ def redirect_advice(response: HasStatusAndBody) -> str:
 class UnexpectedStatusCodeException(WeaviateBaseError):
     """The server responded with an error status.
 
-    `status_code` is the status, `json` the decoded body or None, `response` the response.
+    `status_code` is the HTTP status, and `response` is the whole response. `json` is the decoded body, or None if the
+    body is not JSON.
     """
 
     def __init__(self, message: str, response: HasStatusAndBody) -> None:
@@ -205,7 +209,7 @@ class UnexpectedStatusCodeException(WeaviateBaseError):
 
 
 class ResponseCannotBeDecodedException(WeaviateBaseError, ValueError):
-    """The response is not the expected JSON, but empty, incomplete, too large or the HTML page of a proxy."""
+    """The response is not the expected JSON. For example, it is empty, incomplete, too large or a proxy's HTML page."""
 
     def __init__(self, location: str, response: HasStatusAndBody) -> None:
         self.location = location
@@ -222,7 +226,7 @@ class ResponseCannotBeDecodedException(WeaviateBaseError, ValueError):
 
 
 class WeaviateQueryError(WeaviateBaseError):
-    """A query or filter is invalid, and was not sent. The message contains the path of the value."""
+    """A query or filter is invalid, so the client did not send it. The message says where the invalid value is."""
 
 
 class QueryValueError(WeaviateQueryError, ValueError):
@@ -234,7 +238,7 @@ class QueryTypeError(WeaviateQueryError, TypeError):
 
 
 class QueryKeyError(WeaviateQueryError, KeyError, ValueError):
-    """A query, filter or search lacks a required key, or has two that exclude each other."""
+    """A query, filter or search lacks a required key, or has two keys that exclude each other."""
 
 
 class QueryAttributeError(WeaviateQueryError, AttributeError):
@@ -242,7 +246,10 @@ class QueryAttributeError(WeaviateQueryError, AttributeError):
 
 
 class GraphQLRequiredError(WeaviateQueryError):
-    """A clause of the query works through the GraphQL API only, and the query was to be answered without it."""
+    """A clause of the query needs the GraphQL API, but the query has to run without GraphQL.
+
+    `clause` names the clause. The message suggests a replacement.
+    """
 
     def __init__(self, clause: str) -> None:
         self.clause = clause
@@ -261,18 +268,18 @@ _REPLACEMENTS = {
     ("sort with groupBy",): "sort the groups in your program",
     ("several target vectors",): "send one query for each vector",
 }
-"""The replacement for each clause, by the end of its name."""
+"""The advice for each clause that needs GraphQL, keyed by the possible endings of the clause's name."""
 
 
 def message_of(error: Any) -> str:
-    """Return the message of an error in a response."""
+    """Return the text of one error from a response: its "message", or else the whole error as a string."""
     if is_object(error):
         return str(error.get("message", error))
     return str(error)
 
 
 def item_error(result: dict[str, Any]) -> str | None:
-    """Return why the server rejected an item of a batch, or None if it was stored."""
+    """Return the error text in the server's result for one item of a batch, or None if the result reports no error."""
     outcome: Any = result.get("result") or {}
     if not is_object(outcome):
         return message_of(outcome)
@@ -286,7 +293,10 @@ def item_error(result: dict[str, Any]) -> str | None:
 
 
 class WeaviateGraphQLError(WeaviateBaseError):
-    """The response to a query has errors. `data` is the rest of the response, or None."""
+    """The response to a query contains errors.
+
+    `errors` is the list of errors in the response. `data` is the partial result that came with the errors, or None.
+    """
 
     def __init__(self, errors: Sequence[Mapping[str, Any]], data: Any = None) -> None:
         self.errors = errors
@@ -302,7 +312,7 @@ class ResultValueError(WeaviateBaseError, ValueError):
 
 
 class BatchError(WeaviateBaseError):
-    """Objects or references of a batch were not stored. `failed` lists them with the reasons."""
+    """Some objects or cross-references of a batch were not stored. `failed` lists each item with its reason."""
 
     def __init__(self, failed: Sequence[FailedItem]) -> None:
         self.failed = failed
@@ -320,7 +330,7 @@ class ServerTooOldError(WeaviateBaseError, ValueError):
 
 
 class ObjectAlreadyExistsException(WeaviateBaseError):
-    """An object with this uuid exists. `str()` is the uuid."""
+    """An object can't be created because its uuid is already in use. `str(error)` is that uuid."""
 
 
 class AuthenticationFailedException(WeaviateBaseError):
@@ -332,7 +342,7 @@ class UnauthorizedException(AuthenticationFailedException, UnexpectedStatusCodeE
 
 
 class MissingScopeException(WeaviateBaseError):
-    """The identity provider needs a scope for client credentials."""
+    """The identity provider requires a scope for a login with client credentials, but no scope was given."""
 
 
 class SchemaValidationException(WeaviateBaseError):
@@ -340,7 +350,10 @@ class SchemaValidationException(WeaviateBaseError):
 
 
 class MigrationError(WeaviateBaseError):
-    """`schema.apply` stopped. If objects are the cause, `failed` has the reason for each `(tenant, uuid)`."""
+    """`schema.apply` stopped before the schema change was complete.
+
+    If individual objects caused the error, `failed` maps the `(tenant, uuid)` of each such object to the reason.
+    """
 
     def __init__(self, message: str = "", failed: Mapping[tuple[str | None, str], str] | None = None) -> None:
         super().__init__(message)
@@ -348,7 +361,7 @@ class MigrationError(WeaviateBaseError):
         self.message = "\n".join([message, *self.failed_lines()[:10]])
 
     def failed_lines(self) -> list[str]:
-        """Return a line for each failed object. The message has the first ten."""
+        """Return one line of text for each failed object. The error message includes only the first ten lines."""
         return [
             f"{uuid} of tenant {tenant}: {reason}" if tenant else f"{uuid}: {reason}"
             for (tenant, uuid), reason in self.failed.items()
@@ -364,7 +377,7 @@ class EmptyResponseException(WeaviateBaseError):
 
 
 class AdditionalPropertiesException(WeaviateBaseError):
-    """`with_additional` got `AdditionalProperties` together with other forms."""
+    """A query mixes two forms of `with_additional`: an `AdditionalProperties` object, and a string, list or dict."""
 
     def __init__(self, additional_dict: str, additional_dataclass: str) -> None:
         self.additional_dict = additional_dict
@@ -380,7 +393,7 @@ class WeaviateStartUpError(WeaviateBaseError):
 
 
 class WeaviateEmbeddedInvalidVersion(WeaviateBaseError):
-    """The version of the embedded server is invalid."""
+    """The version that was requested for the embedded server is not a version number, "latest" or a download URL."""
 
     def __init__(self, url: str) -> None:
         self.url = url

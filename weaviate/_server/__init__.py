@@ -1,1 +1,1 @@
-"""Shared code for talking to a server: classes, aliases, replicas, error texts, pages and waiting."""
+"""The client's knowledge of its server: classes, aliases, replicas, error texts, pagination and retries of jobs."""

@@ -1,7 +1,8 @@
-"""Changes and deletes by the name of an alias, which servers follow only for objects and reads.
+"""Change and delete classes by the name of an alias. Servers resolve aliases only for objects and for reads.
 
-Only this module reads the marks of `schema.apply` for the resources: they say which aliases are its own, and which
-classes are unfinished copies.
+`schema.apply` writes marks into the definitions of classes. The marks say which aliases `schema.apply` created, and
+which classes are copies of an unfinished migration. The resources of a client read these marks only through this
+module.
 """
 
 from __future__ import annotations
@@ -31,7 +32,7 @@ T = TypeVar("T")
 
 
 def through_alias(call: Callable[..., Flow[T]], name: str, *arguments: object) -> Flow[T]:
-    """Run a call for a class. If the server does not find an alias, run it for the class behind that."""
+    """Run `call(name, *arguments)`. If that fails because `name` is an alias, run it again with the alias's class."""
     try:
         return (yield from call(name, *arguments))
     except UnexpectedStatusCodeException as error:
@@ -41,9 +42,11 @@ def through_alias(call: Callable[..., Flow[T]], name: str, *arguments: object) -
 
 
 def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject]]:
-    """Return classes by their stored names. Their definitions have the name of the alias that `schema.apply` made.
+    """Return the definitions of classes with the names that programs use, keyed by their names on the server.
 
-    A class that references lead to keeps its name, because these can't lead to an alias.
+    After `schema.apply`, programs reach a class such as `Article_v2` through the alias `Article`. The returned
+    definition then has `"class": "Article"`, and no marks. A class that is the target of a cross-reference keeps its
+    own name, because a cross-reference can't point to an alias.
     """
     referenced = referred_classes(*classes)
     known: dict[str, JsonObject] = {}
@@ -54,19 +57,24 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
     return known
 
 
-# Calls without a class name keep away from the copy of an unfinished migration. It has the uuids of its source, and
-# servers take any class that has the uuid. A read could be outdated, and the migration would undo a changed reference:
+# Calls without a class name must avoid the copy of an unfinished migration. The copy has the same uuids as its source,
+# and the server picks any class that has the uuid. A read from the copy could be stale, and the migration would
+# overwrite a cross-reference that was changed in the copy:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L169
 
 
 def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
-    """Return the class for a call that names none, or None if the server can choose.
+    """Choose the class for a call that has only a uuid, so that the call does not reach the copy of a migration.
 
-    If only a copy has the object, the result is a class that lacks it.
+    Return None if the request can be sent without a class name, for example because no migration is unfinished. If no
+    class other than a copy has the object, return a class that lacks the object, so that the call finds nothing.
     """
-    if tenant is not None:  # servers refuse such a call while any class has no tenants, like that of the checkpoint
+    # During a migration, the class of the checkpoint has no tenants. Servers then reject a call that has a tenant and
+    # no class name, so that call can't reach the copy.
+    if tenant is not None:
         return None
-    # Without a class, servers look in all. They can answer 422 if one has tenants, so only 404 rules a checkpoint out:
+    # Without a class name, the server searches all classes. It can return 422 if a class has tenants, so only status
+    # 404 proves that no checkpoint exists:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L258-L263
     any_checkpoint = operations.amended(operations.objects_class_head.build("", CHECKPOINT_UUID), path="/objects/{id}")
     if (yield any_checkpoint).status_code == 404:
@@ -89,7 +97,7 @@ def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
 
 
 def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
-    """Return the class in use for each copy that is not."""
+    """Map each unused copy of an unfinished migration to the class that programs currently use."""
     originals: dict[str, str] = {}
     for name, definition in classes.items():
         if definition.get("description") != CHECKPOINT_MARK:
@@ -110,7 +118,10 @@ def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
 
 
 def delete_class(name: str, release: tuple[int, ...]) -> Flow[None]:
-    """Delete a class by any name. Servers ignore the delete of an alias, and answer as for a class."""
+    """Delete a class by its name, or by an alias that `schema.apply` created. Warn if `name` is a user's own alias.
+
+    Servers ignore a request to delete a class by its alias, but report success. `release` is the server's version.
+    """
     yield from schema_calls.delete_class(name)
     if release < FIRST_WITH_ALIASES or (stored := (yield from resolve(name))) == name:
         return
@@ -123,14 +134,17 @@ def delete_class(name: str, release: tuple[int, ...]) -> Flow[None]:
 
 
 def delete_own_alias(definition: JsonObject) -> Flow[None]:
-    """Delete the alias that `schema.apply` made for a class, if it still leads there."""
+    """Delete the alias that `schema.apply` created for a class, if the alias still points to that class."""
     alias = marked_alias(definition)
     if alias is not None and (yield from resolve(alias)) == definition["class"]:
         yield from schema_calls.delete_alias(alias)
 
 
 def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
-    """Delete tenants. For an alias of the user, raise the server's refusal."""
+    """Delete tenants of a class. `name` may be an alias that `schema.apply` created.
+
+    If `name` is a user's own alias, nothing is deleted, and the server's error is raised with an explanation.
+    """
     context = f"Remove tenants of class {name}"
     response = yield operations.tenants_delete.build(name, body=tenants)
     if is_unknown_class(response) and (stored := (yield from resolve(name))) != name:
@@ -142,14 +156,19 @@ def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
 
 
 def update_class(name: str, stored: JsonObject, changed: JsonObject) -> Flow[None]:
-    """Replace the definition of a class. A new time to live deletes objects, so it follows no alias of the user."""
+    """Replace the definition `stored` of a class with `changed`. `name` is the name of the class, or an alias.
+
+    A new time to live deletes objects. So a change that sets one is not applied through a user's own alias: it raises
+    the server's error with an explanation.
+    """
     context, target, ttl = f"Update class {name}", stored.get("class", name), section(changed, "objectTtlConfig")
     if target != name:
         if ttl.get("enabled") and ttl != section(stored, "objectTtlConfig") and marked_alias(stored) != name:
-            context, target = f"{_refusal(name, target)}. {context}", name  # which servers refuse
+            context, target = f"{_refusal(name, target)}. {context}", name  # servers reject the alias
         changed = changed | {"class": target}
     expect((yield operations.schema_objects_update.build(target, body=changed)), context, 200)
 
 
 def _refusal(name: str, stored: str) -> str:
+    """Return the error text that explains why nothing is deleted through the alias `name` of the class `stored`."""
     return f"{name} is an alias without the mark of schema.apply, so nothing is deleted through it: use {stored}"

@@ -1,7 +1,7 @@
-"""The server's classes, aliases and nodes. Every call that needs to know one of them asks here.
+"""Look up the server's classes, aliases and nodes. All calls of the client use this module for these lookups.
 
-The functions read afresh. `Catalog` remembers classes for the callers that can bear an old answer, but no alias, which
-can move at any time.
+The functions always send a request. `Catalog` caches class definitions for callers that tolerate a stale definition.
+Aliases are not cached, because an alias can move to another class at any time.
 """
 
 from __future__ import annotations
@@ -38,21 +38,22 @@ _MOST_ENTRIES = 256
 
 
 class ClassNotLoadedError(UnexpectedStatusCodeException):
-    """A node that is starting did not find what it was asked for. Jobs wait for it."""
+    """A starting node returned status 404 because it has not loaded the class yet. Jobs retry after this error."""
 
     @classmethod
     def of(cls, name: str, response: HasStatusAndBody) -> ClassNotLoadedError:
-        """Return the error for the response of such a node."""
+        """Create the error for the response of a node that has not loaded the class `name`."""
         return cls(f"Use class {name}, which a node has not loaded yet", response)
 
 
-# Classes. Status 404 means that a class is missing. A role, or a proxy, may also hide it from a client.
+# Classes. Status 404 means that a class is missing. A class is "hidden" if a role or a proxy forbids reading it.
 
 
 def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None]:
-    """Return the definition of a class, also by its alias. None if it does not exist.
+    """Return the definition of a class, or None if the class does not exist. `name` may be an alias.
 
-    Without `from_leader`, any node answers with the definition by which it runs queries.
+    By default, the leader of the cluster answers. With `from_leader=False`, the node that receives the request returns
+    its own version of the definition, which is the version that it uses for queries.
     """
     operation = operations.schema_objects_get.build(name, consistency=None if from_leader else False)
     response = expect((yield operation), f"Get class {name}", 200, 404)
@@ -60,12 +61,16 @@ def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None
 
 
 def class_exists(name: str) -> Flow[bool]:
-    """Return True if a class or an alias exists. The status tells that, so a mock needs no body."""
+    """Return True if a class or an alias has this name. Only the status is read, so a mock server needs no body."""
     return expect((yield operations.schema_objects_get.build(name)), f"Get class {name}", 200, 404).status_code == 200
 
 
 def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
-    """`find_class`, but a missing class is an error. With `suggest`, it names the most similar class."""
+    """Return the definition of a class. Raise `ClassNotFoundError` if the class does not exist.
+
+    With `suggest`, status 404 causes more lookups: `name` may be an alias that this node has not loaded, and otherwise
+    the error suggests the most similar class name.
+    """
     response = yield operations.schema_objects_get.build(name)
     if suggest:
         if response.status_code == 404 and (definition := (yield from _behind_alias(name)).definition):
@@ -75,14 +80,21 @@ def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
 
 
 class ClassLookUp(NamedTuple):
-    """The definition of a class, if the client can see it. A class that is hidden `may_exist`."""
+    """The result of looking up a class.
+
+    `definition` is None if the class is missing, or if the client may not read it. `may_exist` is False only if the
+    server reported that the class is missing.
+    """
 
     definition: JsonObject | None
     may_exist: bool
 
 
 def look_up_class(name: str, *, follows_alias: bool = True) -> Flow[ClassLookUp]:
-    """`find_class` for calls that go on if the class is hidden."""
+    """Look up a class without raising an error if a role or a proxy forbids the lookup.
+
+    With `follows_alias`, a name that is not found is also looked up as an alias.
+    """
     try:
         definition = yield from find_class(name)
     except UnexpectedStatusCodeException as error:
@@ -95,8 +107,9 @@ def look_up_class(name: str, *, follows_alias: bool = True) -> Flow[ClassLookUp]
 
 
 def _behind_alias(name: str) -> Flow[ClassLookUp]:
-    """Ask the leader for the class of an alias. Each node resolves aliases itself, and a starting one has none:
+    """Resolve an alias with a separate request, which the leader answers, and look up the class of that alias.
 
+    A request for a class resolves aliases on the receiving node, and a starting node has no aliases yet:
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L66-L88
     """
     stored = _class_of_alias(name, (yield operations.aliases_get_alias.build(name)))
@@ -106,28 +119,32 @@ def _behind_alias(name: str) -> Flow[ClassLookUp]:
 
 
 def visible_class(name: str) -> Flow[JsonObject | None]:
-    """Return the definition of a class. None if it is missing or hidden."""
+    """Return the definition of a class, or None if the class is missing or the client may not read it."""
     return (yield from look_up_class(name)).definition
 
 
 def is_hidden(error: UnexpectedStatusCodeException) -> bool:
-    """Return True if a look-up failed because the client may not make it."""
+    """Return True if the status of an error means that a role or a proxy does not allow the lookup."""
     return error.status_code in {403, 405, 422}
 
 
 def read_schema() -> Flow[JsonObject]:
-    """Return `{"classes": [...]}`."""
+    """Return the whole schema of the server, in the form `{"classes": [...]}`."""
     return decode_object((yield operations.schema_dump.build()), "Get schema")
 
 
 def read_classes() -> Flow[dict[str, JsonObject]]:
-    """Return all classes by their names."""
+    """Return the definitions of all classes, keyed by class name."""
     classes: list[JsonObject] = (yield from read_schema()).get("classes") or []
     return {item["class"]: item for item in classes}
 
 
 def reading_context(name: str, response: Response) -> Flow[str]:
-    """Return the context for errors in the response to a read. It says if the class does not exist."""
+    """Return the start of the error message for a read of a class, such as "Read class Article".
+
+    If `response` has status 404 and the schema lacks the class, the text says that the class does not exist, and
+    suggests a similar name. `weaviate._core.error_causes` recognizes that text.
+    """
     context = f"Read class {name}"
     if response.status_code != 404:
         return context
@@ -142,14 +159,14 @@ def reading_context(name: str, response: Response) -> Flow[str]:
 
 @dataclass(frozen=True)
 class Inventory:
-    """The version, the classes and the aliases of a server at one moment."""
+    """An uncached snapshot of a server's version, classes and aliases. `aliases` maps each alias to its class."""
 
     version: tuple[int, ...]
     classes: Mapping[str, JsonObject]
     aliases: Mapping[str, str]
 
     def resolve(self, name: str) -> str:
-        """Return the class that a name stands for."""
+        """Return the class that the alias `name` points to, or `name` itself if it is not an alias."""
         return self.aliases.get(name, name)
 
 
@@ -159,29 +176,31 @@ def read_meta() -> Flow[JsonObject]:
 
 
 def read_inventory(version: tuple[int, ...] = ()) -> Flow[Inventory]:
-    """Read the classes and aliases, and the version unless it is given."""
+    """Read all classes and aliases of the server. Also read the server's version, unless `version` is given."""
     version = version or release_numbers((yield from read_meta())["version"])
     aliases = yield from read_aliases(version)
     return Inventory(version, (yield from read_classes()), aliases)
 
 
 def read_aliases(version: tuple[int, ...]) -> Flow[dict[str, str]]:
-    """Return the class of each alias that the client may see."""
+    """Return a map from alias to class. The map is empty if the server is too old, or forbids listing aliases."""
     if version < FIRST_WITH_ALIASES or (response := (yield operations.aliases_get.build())).status_code in {403, 404}:
         return {}
     return {item["alias"]: item["class"] for item in decode_object(response, "Get aliases").get("aliases") or ()}
 
 
 def resolve(name: str) -> Flow[str]:
-    """Return the class that an alias leads to. Any other name is returned as it is."""
+    """Ask the server for the class that the alias `name` points to. Return `name` itself if it is not an alias."""
     response = yield operations.aliases_get_alias.build(name)
     stored = _class_of_alias(name, response)
-    if stored is None and response.status_code == 403:  # a role that may read the class learns it from the definition
+    if stored is None and response.status_code == 403:
+        # The role may not read aliases. If it may read the class, the definition has the real name of the class.
         stored = ((yield from look_up_class(name, follows_alias=False)).definition or {}).get("class")
     return stored or name
 
 
 def _class_of_alias(name: str, response: Response) -> str | None:
+    """Return the class that the response to an alias lookup names, or None. Raise for status 429 or a server error."""
     if response.status_code == 403:
         return class_of_hidden_alias(response.text)
     if response.status_code == 429 or response.status_code >= 500:
@@ -191,7 +210,7 @@ def _class_of_alias(name: str, response: Response) -> str | None:
 
 
 def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
-    """Return the class for each name."""
+    """Map each name to its class: an alias to the class that it points to, and any other name to itself."""
     classes: dict[str, str] = {}
     for name in dict.fromkeys(names):
         classes[name] = yield from resolve(name)
@@ -199,7 +218,10 @@ def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
 
 
 def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
-    """Return a schema that also lists those of `names` that are aliases."""
+    """Return a copy of a schema that also has a class definition for each alias among `names`.
+
+    The added definition is that of the alias's class, with the alias as its name.
+    """
     classes: dict[str, JsonObject] = {item.get("class", ""): item for item in schema.get("classes") or ()}
     for name, stored in (yield from resolve_all([name for name in names if name not in classes])).items():
         if stored in classes:
@@ -211,7 +233,10 @@ def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonOb
 
 
 def read_nodes(class_name: str | None = None) -> Flow[list[JsonObject] | None]:
-    """Return the nodes, with the shards of a class if one is given. None if the client may not read them."""
+    """Return the status of each node, or None if the client may not read it.
+
+    With `class_name`, each node also lists its shards of that class.
+    """
     if class_name is None:
         response = yield operations.nodes_get.build(output="minimal")
     else:
@@ -223,9 +248,13 @@ def read_nodes(class_name: str | None = None) -> Flow[list[JsonObject] | None]:
 
 
 def is_loading(name: str) -> Flow[bool | None]:
-    """Return True if a node has not loaded a class, and so finds none of its objects. None if the class is gone.
+    """Return True if some node has not loaded a class yet, and therefore finds none of its objects.
 
-    The leader answers for the definition, and all nodes for their status. So a load balancer can't hide the node:
+    Return None if the class does not exist, or if the client can't see it. If a request of this check fails, return
+    True.
+
+    The leader answers the request for the definition, and every node contributes to the status of the nodes. So the
+    check also finds a starting node behind a load balancer:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L45
     """
     try:
@@ -234,11 +263,11 @@ def is_loading(name: str) -> Flow[bool | None]:
             return response.status_code != 200 and (yield READY).status_code >= 500
         if not (definition := (yield from visible_class(name))):
             return None
-        if definition["class"] != name:  # behind an alias
+        if definition["class"] != name:  # the name is an alias
             return (yield from is_loading(definition["class"]))
         if is_missing_on_a_node(response.text):
             return True
-        # Status 404 says nothing if a mock or a proxy has it for the nodes without a class too.
+        # A mock or a proxy may return 404 for every request about nodes. In that case, only readiness is evidence.
         has_endpoint = (yield operations.nodes_get.build(output="minimal")).status_code != 404
         return has_endpoint or (yield READY).status_code >= 500
     except WeaviateBaseError:
@@ -246,9 +275,10 @@ def is_loading(name: str) -> Flow[bool | None]:
 
 
 def check_loaded(name: str, response: Response) -> Flow[bool]:
-    """Raise the status 404 of a response if a node is starting.
+    """Raise `ClassNotLoadedError` if a response has status 404 and a node is still loading the class `name`.
 
-    Return True if the request has to be sent again, because such a node may have finished meanwhile.
+    Return True if the status is 404 although the class exists and is loaded. The caller must then send the request
+    again, because a node may have finished loading after it responded. Otherwise return False.
     """
     if response.status_code != 404 or (is_starting := (yield from is_loading(name))) is None:
         return False
@@ -258,47 +288,57 @@ def check_loaded(name: str, response: Response) -> Flow[bool]:
 
 
 def send_when_loaded(name: str, step: FlowStep) -> Flow[Response]:
-    """Send a request for a class. Status 404 means that something is missing: that of a starting node is raised."""
+    """Send a request for the class `name`, and return status 404 only if it does not come from a starting node.
+
+    Raise `ClassNotLoadedError` if a node is still loading the class. This function does not wait for the node.
+    """
     response = yield step
     return (yield step) if (yield from check_loaded(name, response)) else response
 
 
 def when_loaded(name: str, flow: Flow[T]) -> Flow[T]:
-    """Run a flow with `send_when_loaded` for each of its requests."""
+    """Run a flow, and raise `ClassNotLoadedError` if a request gets status 404 while a node loads the class `name`."""
     return intercept(flow, partial(send_when_loaded, name))
 
 
-# What a client remembers
+# The cache
 
 
 class Recalled(NamedTuple):
-    """A remembered value. It is not current if it has expired, or if the client has changed the schema since."""
+    """The result of a cache lookup. `value` is None if the cache has no entry.
+
+    `is_current` is False if the entry is missing or has expired, or if this client has changed the schema since the
+    entry was read.
+    """
 
     value: Any = None
     is_current: bool = False
 
 
 class Catalog:
-    """A cache of the server's classes, for one credential. Safe for use by several threads."""
+    """A thread-safe cache of class definitions and other lookups. Each credential has a separate cache."""
 
     def __init__(self, apis: ServerApis) -> None:
         self.apis = apis
         self._entries: dict[Hashable, tuple[tuple[int, float], Any]] = {}
         self.warned: set[Hashable] = set()
-        """The keys of the warnings that are given only once."""
+        """The keys of the one-time warnings that have already been issued."""
 
     @classmethod
     def of(cls, connection: BaseConnection) -> Catalog:
-        """Return the catalog that a connection shares with those of `with_options` that have its credentials."""
+        """Return the cache for a connection. Clients from `with_options` share the cache if their credentials match."""
         return connection.apis.for_credential(connection.headers, cls)
 
     def recall(self, key: Hashable) -> Recalled:
-        """Return what `learn` has kept under a key."""
+        """Return the cached value for a key, and whether the value is still fresh. No request is sent."""
         entry = self._entries.get(key)
         return Recalled() if entry is None else Recalled(entry[1], self.apis.is_current(entry[0]))
 
     def learn(self, key: Hashable, look_up: Flow[T]) -> Flow[T]:
-        """Run a look-up, and keep its result under a key. An empty result, or an error, leaves nothing there."""
+        """Run a lookup, cache its result under `key`, and return the result.
+
+        If the result is empty or the lookup raises an error, the cache has no entry for `key` afterwards.
+        """
         stamp = self.apis.stamp()
         self._entries.pop(key, None)
         if value := (yield from look_up):
@@ -306,13 +346,21 @@ class Catalog:
         return value
 
     def keep(self, key: Hashable, value: object, stamp: tuple[int, float] | None = None) -> None:
-        """Keep a value under a key. `stamp` is from the time when its look-up began."""
+        """Cache a value under `key`. If the cache is full, clear it first.
+
+        `stamp` is the result of `ServerApis.stamp` from the start of the lookup, and decides when the value expires.
+        The default is a stamp of the current moment.
+        """
         if len(self._entries) >= _MOST_ENTRIES:
             self._entries.clear()
         self._entries[key] = stamp or self.apis.stamp(), value
 
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
-        """`visible_class`, but unless it is `fresh`, the definition may be a minute old. It must not be changed."""
+        """Return the definition of a class from the cache, or from the server if the cached definition is stale.
+
+        A cached definition can be up to a minute old. `fresh=True` bypasses the cache. Return None if the class is
+        missing or the client may not read it. The definition is shared, so the caller must not modify it.
+        """
         known = self.recall(name)
         return known.value if known.is_current and not fresh else (yield from self.learn(name, visible_class(name)))
 
@@ -320,19 +368,24 @@ class Catalog:
         return type(self), (self.apis,)
 
 
-# Named vectors that came as an array with one row. Only their class knows if that is a vector or a multi-vector.
-# Trying one form first is no option: servers store an object before its index refuses the vector.
+# A named vector that is given as an array with one row can be a vector or a multi-vector. Only the class definition
+# decides which. The client can't simply try one form first, because servers store the object before the vector index
+# rejects the vector.
 
 
 def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:
-    """Return an object in which the vectors with these names are lists of rows."""
+    """Return a copy of an object in which each flat vector in `names` is wrapped as a multi-vector with one row."""
     vectors: dict[str, list[Any]] = body["vectors"]
     flat = [name for name in names if vectors.get(name) and not isinstance(vectors[name][0], list)]
     return {**body, "vectors": vectors | {name: [vectors[name]] for name in flat}}
 
 
 def fit_vectors(body: JsonObject) -> Flow[JsonObject]:
-    """Turn each `SingleRow` of an object into a multi-vector if its class needs one. Only these cost a request."""
+    """Return an object in which each `SingleRow` vector has become a multi-vector, if the class expects one.
+
+    The class is looked up only if the object has a `SingleRow`, which is a vector that was given as an array with one
+    row.
+    """
     if "vectors" in body and SingleRow in map(type, body["vectors"].values()):
         return with_rows(body, multi_vector_names((yield from visible_class(body["class"]))))
     return body

@@ -1,7 +1,11 @@
-"""Recognize the server's errors. Servers give only a text, and that of a vectorizer has the words of its provider.
+"""Recognize the server's errors by their texts, because servers have no error codes.
 
-Callers ask these predicates and read no text themselves. `tests/server/test_error_texts.py` provokes the errors on
-real servers, except those that take a cluster. `weaviate.connect` handles errors of the connection, such as overload.
+The error of a vectorizer also contains the words of its provider, such as OpenAI. Other modules call these predicates
+instead of matching texts themselves. `tests/server/test_error_texts.py` provokes the errors on real servers, except for
+errors that need a cluster.
+
+`weaviate.connect` handles connection errors and overload. `weaviate._core.error_causes` has the phrases that also
+select an exception class.
 """
 
 from __future__ import annotations
@@ -23,102 +27,119 @@ if TYPE_CHECKING:
     from weaviate.exceptions import HasStatusAndBody
 
 LONG_WAITS = 8
-"""Retries for a rate limit or a restart. By default they take about two minutes, twice the window of most limits."""
+"""The number of retries for a rate limit or a restart.
+
+By default the retries take about two minutes, which is twice the window of most rate limits.
+"""
 
 SHORT_WAITS = 2
-"""Retries for a provider's error that the object itself or a wrong address may have caused."""
+"""The number of retries for a provider's error that may be permanent, because of the object or a wrong URL."""
 
 RACES = 3
-"""Retries for a write that lost the race for its class. They need no wait."""
+"""The number of immediate retries for a write that failed because a concurrent write was creating the same class."""
 
 
 # Objects, classes and tenants
 
 
 def is_uuid_taken(text: str, uuid: str) -> bool:
-    """Return True if an object was not created because one with this uuid exists."""
+    """Return True if an error says that an object with this uuid already exists."""
     return _has(rf"\bid \W*{uuid}\W* already exists", text)
 
 
 def is_name_taken(text: str) -> bool:
-    """Return True if a class or tenant was not created because it exists.
+    """Return True if an error says that a class or a tenant with that name already exists.
 
-    From 1.30 on, that is also the error of a write whose auto-schema lost the race for its class to another write.
+    In 1.30 and later, a write also gets this error if its auto-schema tries to create a class that a concurrent write
+    has just created.
     """
     return _has(r"\b(class|tenant)( name)?( \S+)? already exists", text)
 
 
 def is_unknown_class(response: HasStatusAndBody) -> bool:
-    """Return True if a change of a class did not find it, as happens for the name of an alias."""
-    # Servers answer 404 to an update of the class, but 422 to a new property or a delete of tenants.
+    """Return True if the server did not find the class for a schema change, which also happens for an alias."""
+    # Servers return 404 for an update of the class, but 422 for adding a property or deleting tenants.
     return response.status_code == 404 or (response.status_code == 422 and _has("not found|not exist", response.text))
 
 
 def is_not_in_schema(text: str) -> bool:
-    """Return True if an object was refused for its class or a property, which auto-schema would have created."""
+    """Return True if an object was rejected because the schema lacks its class or one of its properties."""
     return _has("no such prop|not found in schema", text)
 
 
 def is_tenant_missing(text: str) -> bool:
-    """Return True if a class does not have the tenant of a request."""
+    """Return True if an error says that the class does not have the requested tenant."""
     return _has(TENANT_NOT_FOUND, text)
 
 
 def takes_no_tenant(text: str) -> bool:
-    """Return True if a request names a tenant for a class without multi-tenancy."""
+    """Return True if an error says that the request names a tenant for a class without multi-tenancy."""
     return _has("multi-tenancy disabled|but the request has the tenant", text)
 
 
 def is_target_missing(text: str, uuid: str) -> bool:
-    """Return True if a reference was refused because the object with this uuid does not exist."""
+    """Return True if a cross-reference was rejected because the object with this uuid does not exist."""
     return uuid in text and _has("not found|does not exist|no object with id", text)
 
 
 def has_no_index(text: str) -> bool:
-    """Return True if a node has a class in its schema, and has not loaded or created its data."""
+    """Return True if an error says that a node has no index for a class.
+
+    The node has not loaded or created the data of the class yet, or the class does not exist.
+    """
     return _has(NO_INDEX, text)
 
 
 def is_missing_on_a_node(text: str) -> bool:
-    """Return True if the status of the nodes says that one of them does not have a class."""
+    """Return True if the error of a node status request says that one of the nodes does not have the class."""
     return _has(r"class \S+ not found", text)
 
 
 def is_class_missing(text: str, name: str = r"\S+") -> bool:
-    """Return True if a batch delete or a message did not find a class. A starting node also says that of an alias."""
+    """Return True if a batch delete or a call of the message API failed because it did not find the class.
+
+    `name` is a regular expression for the class name, and matches any name by default. A starting node returns the same
+    error for an alias that it has not loaded yet.
+    """
     is_missing = _has(class_lookup_failure(name), text)
     return is_missing and not is_forbidden(text)
 
 
 def is_forbidden(text: str) -> bool:
-    """Return True if the role of the client lacks a permission. GraphQL says that with status 200."""
+    """Return True if an error says that the client's role lacks a permission. GraphQL reports this with status 200."""
     return "forbidden action" in text
 
 
 def may_lack_alias(text: str) -> bool:
-    """Return True if a write did not find its class, and could not create it. A starting node says that of an alias."""
+    """Return True if a write failed because its class was not found and auto-schema did not create the class.
+
+    The cause may be a starting node that has not loaded an alias yet.
+    """
     is_missing = _has(r"(?<!target )class \S+ not (found|present) in schema", text)  # not the target of a reference
     return is_missing or _has(r"auto-schema: create collection: .*forbidden action", text)
 
 
 def class_of_hidden_alias(text: str) -> str | None:
-    """Return the class that the refusal to read an alias names."""
+    """Return the class name in the permission error for reading an alias, or None if the error names no class."""
     found = re.search(r"Domain: aliases, Collection: (\w+), Alias: ", text)
     return found[1] if found else None
 
 
 def lacks_node(text: str) -> bool:
-    """Return True if a write failed because a node that has its shard did not answer."""
+    """Return True if a write failed because a node that holds the shard did not respond."""
     return _has("enough replicas|cannot achieve consistency level|resolve node name|send http request", text)
 
 
 def has_too_many_classes(text: str) -> bool:
-    """Return True if a class was not created because the server has reached its limit."""
+    """Return True if an error says that the server has reached its limit of classes or another usage limit."""
     return _has("maximum number of collections|USAGE_LIMIT_EXCEEDED", text)
 
 
 def is_after_storing(text: str) -> bool:
-    """Return True for errors that servers can report after storing an item, because an index or another node failed."""
+    """Return True if the server may have stored an item in spite of this error.
+
+    These errors occur after the object is written, for example when an index or another node fails.
+    """
     return _has(
         r"insert to (multi )?vector index|inconsistent vector lengths|^(target vector|geo prop) |prop-specific indices"
         r"|inverted ind|in hashtree|end store object|queue not found|unexpected error occurred"
@@ -127,23 +148,26 @@ def is_after_storing(text: str) -> bool:
     )
 
 
-# Errors in a batch that stand for more items than they name. Servers report the other items as stored.
+# Some errors in a batch affect more items than they are reported for. The server reports the other items as stored.
 #
-# * Before 1.40, a shard that is read-only or does not load has one error for all its objects or references, which its
-#   first one gets. With replicas, each gets it:
+# * Before 1.40, a shard that is read-only or can't be loaded returns one error for all its objects or references, and
+#   only the first item gets that error. If the class has replicas, every item gets the error:
 #   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_objects.go#L37-L39
 #   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_references.go#L32-L34
 #   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_lazyloader.go#L265-L268
-# * 1.30 does so for any failure to get a shard. If it can't get the status of tenants, one error stands for the class:
+# * 1.30 does the same for any failure to get a shard. If 1.30 can't get the status of tenants, it returns one error for
+#   all items of the class:
 #   https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/index.go#L940-L945
-# * After a panic, 1.24 and 1.30 fail the first objects of the class in place of those of the shard:
+# * After a panic, 1.24 and 1.30 report the first objects of the class as failed, instead of the objects of the shard:
 #   https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/index.go#L972-L990
-# * Of several objects with one uuid, a shard writes only the last, and the others succeed even if that one fails.
-# * In a batch delete, all versions have one failure without a uuid for a shard that is read-only or out of reach:
+# * If several objects have the same uuid, a shard writes only the last object. The earlier objects are reported as
+#   stored even if the last object fails.
+# * In a batch delete, all versions report a read-only or unreachable shard as one failure without a uuid:
 #   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
-#   A shard that does not load panics, and is missing from the response.
+#   A shard that can't be loaded causes a panic, and is missing from the response.
 #
-# A lack of memory for the batch fails the whole request. Usage limits, indexes and their queues name each item.
+# If the server lacks memory for the batch, the whole request fails. Errors of usage limits, indexes and index queues
+# are reported for each item.
 
 _OF_ONE_ITEM = (
     # values and names
@@ -160,12 +184,15 @@ _OF_ONE_ITEM = (
 
 
 def is_shard_refusal(text: str) -> bool:
-    """Return True if a shard has refused its whole part of a batch, because it is read-only or does not load."""
+    """Return True if a shard rejected all its items of a batch, because the shard is read-only or can't be loaded."""
     return _has(f"^({READ_ONLY}|(memory pressure: cannot|Unable to|acquiring permit to) load shard)", text)
 
 
 def concerns_one_item(text: str) -> bool:
-    """Return True if an error in a batch is known to say nothing about other items. False for every new wording."""
+    """Return True if an error in a batch is known to affect only the item that it is reported for.
+
+    Return False for unknown error texts, because other items may then have failed silently.
+    """
     if is_shard_refusal(text):
         return False
     known = is_name_taken, is_not_in_schema, is_tenant_missing, has_no_index, lacks_node, provider_status
@@ -173,7 +200,10 @@ def concerns_one_item(text: str) -> bool:
 
 
 def is_of_storage(text: str) -> bool:
-    """Return True if an error has a word of the layers below validation: shards, their files, and the cluster."""
+    """Return True if an error may come from storage or from the cluster, rather than from the validation of an item.
+
+    The check is deliberately broad: a single word such as "shard", "disk" or "replica" is enough.
+    """
     return _has(
         r"(?i)shard|\bstor(e|age)|index|bucket|segment|lsm|queue|disk|memory|file|space|read.only|shut|tenant|node"
         r"|replica|leader|raft|rpc|query|context|time(d )?out|unexpected error",
@@ -182,12 +212,15 @@ def is_of_storage(text: str) -> bool:
 
 
 def lacks_resources(text: str) -> bool:
-    """Return True for the errors of a write that a full disk or full memory causes."""
+    """Return True if a write failed with an error that a full disk or full memory causes, such as a read-only shard."""
     return not text.startswith("invalid ") and _has(LACK_OF_RESOURCES, text)
 
 
 def has_no_delete_reply(text: str) -> bool:
-    """Return True if a message has deleted what it could, and has no verbose reply because a shard has failed."""
+    """Return True if a batch delete by the message API ran, but could not build its verbose reply.
+
+    This happens if a shard has failed. The server has still deleted the objects that it could delete.
+    """
     return text.startswith("batch delete reply")
 
 
@@ -195,14 +228,17 @@ def has_no_delete_reply(text: str) -> bool:
 
 
 def alias_in_filter(text: str) -> str | None:
-    """Return the name under which GraphQL looked for the properties of a filter in vain. It may be an alias."""
+    """Return the class name that GraphQL did not find while it checked a filter. The name may be an alias.
+
+    Return None for any other error.
+    """
     found = re.search(r'class "([A-Z]\w*)" does not exist in schema', text)
     return found[1] if found else None
 
 
 def graphql_refusal(response: Response) -> str | None:
-    """Return why the GraphQL API answers no queries of this client, None if it does."""
-    # A server without classes also answers 422, and /meta does not tell that the API is off. So the text decides.
+    """Return the reason why this client can't use the GraphQL API at all, or None if the response shows no reason."""
+    # A server without classes also returns 422, and /meta does not show that the API is off. So the text decides.
     if response.status_code in {410, 422} and "graphql api is " in response.text:  # 410 on clusters with namespaces
         return "the GraphQL API is off"
     if response.status_code == 403 and "due to GraphQL introspection" in response.text:
@@ -211,10 +247,12 @@ def graphql_refusal(response: Response) -> str | None:
 
 
 def lower_limit(refused: int, error: object) -> int | None:
-    """Return the limit to try after an error for one above QUERY_MAXIMUM_RESULTS. None for other errors.
+    """Return a smaller limit to try after the server rejected the limit `refused` as above QUERY_MAXIMUM_RESULTS.
 
-    The limits include the offset. The REST API and servers before 1.39 don't name their maximum. It is not
-    remembered, because a number that is out of date would cut results off.
+    Return None if `error` has another cause, or if no smaller limit is left. Both limits include the offset.
+
+    The result is the maximum that the error names. The REST API and servers before 1.39 don't name their maximum, so
+    the limit is halved for them. The maximum is not cached, because a stale maximum would cut results off.
     """
     found = re.search(r"(?s)query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", str(error))
     if found is None:
@@ -225,7 +263,7 @@ def lower_limit(refused: int, error: object) -> int | None:
 # Providers, and nodes that start or stop
 
 _STATUS = r"(?:with status|\(status|StatusCode|embed API error):? (\d{3})\b"
-"""The ways in which the modules of 1.24 to 1.40 write the status of their provider."""
+"""The pattern for a provider's HTTP status in the errors of the modules of 1.24 to 1.40."""
 
 _IMPLIED_STATUSES = {
     r"Ollama API failed with error: server busy": 503,
@@ -236,14 +274,17 @@ _IMPLIED_STATUSES = {
     r"failed with error code: (BAD_REQUEST|INVALID_PARAMETER_VALUE)": 400,
     r"send POST request.*(connection refused|connection reset|EOF|TLS handshake timeout|dial tcp)": 500,
 }
-"""Texts without a status: these two modules leave it out if the provider explains its error, or there was none."""
+"""The status to assume for provider errors that contain no status.
 
-# A server that has just started takes requests before it has loaded its classes:
+The Ollama and Databricks modules omit the status if the provider explains the error. A failed connection has no status.
+"""
+
+# A server that has just started accepts requests before it has loaded its classes:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/batch.go#L76
 _NOT_READY = (
     "shard is not ready|is shutting down|already shut or dropped|leader not found|store not open"
     "|rate limit exceeded and will not refresh|wait for rate limit quota"
-    "|auto-schema: create collection: .*alias name .+ already exists"  # the leader has the alias, and this node not yet
+    "|auto-schema: create collection: .*alias name .+ already exists"  # only the leader has the alias so far
 )
 _USED_UP = r"(?i)limit: 0\b|(per|/)[ _]?(day|month)|daily|monthly"
 _NO_CREDIT = r"(?i)quota|credit|balance"
@@ -252,15 +293,22 @@ _SOON = r"(?i)per[ _]?min|(retry|try again) (in|after|later)|check quota|rate-li
 
 
 def provider_status(text: str) -> int | None:
-    """Return the status with which a vectorizer's provider refused a request. None for errors of the server itself."""
+    """Return the HTTP status with which a vectorizer's provider, such as OpenAI, rejected the server's request.
+
+    Return None if the error does not come from a provider.
+    """
     if found := re.search(_STATUS, text):
         return int(found[1])
     return next((status for pattern, status in _IMPLIED_STATUSES.items() if _has(pattern, text)), None)
 
 
 def waits_for(text: str) -> int:
-    """Return how often to wait and send an item again. It is 0 for a wrong value or key, and for a used-up quota."""
-    if text.startswith("invalid "):  # quotes the value, which may be any text
+    """Return the maximum number of retries, with backoff, for an item that failed with this error text.
+
+    Rate limits and starting nodes get `LONG_WAITS`, and other transient errors of a provider get `SHORT_WAITS`.
+    Permanent errors get 0: for example an invalid value, a wrong API key or an exhausted quota.
+    """
+    if text.startswith("invalid "):  # this error quotes the user's value, which may contain any of the phrases below
         return 0
     status = provider_status(text)
     if status is None:
@@ -271,8 +319,11 @@ def waits_for(text: str) -> int:
 
 
 def is_refused_for_content(text: str) -> bool:
-    """Return True if a provider may have refused a group of texts for one of them, such as one that is too long."""
-    is_of_account = _has(r"(?i)api[ _-]?(key|token)|credential|billing|quota|credit|balance", text)  # Google says 400
+    """Return True if a provider may have rejected a group of texts because of one text.
+
+    For example, one text is too long. Errors about the account, such as a wrong API key, return False.
+    """
+    is_of_account = _has(r"(?i)api[ _-]?(key|token)|credential|billing|quota|credit|balance", text)  # 400 at Google
     return not text.startswith("invalid ") and provider_status(text) in {400, 413, 422} and not is_of_account
 
 

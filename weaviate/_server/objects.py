@@ -1,4 +1,4 @@
-"""Read objects: single ones, and the list of a class in pages."""
+"""Read objects through the REST API: one object by its uuid, or all objects of a class page by page."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def get_object(
         tenant=tenant,
     )
     found = found_object((yield scoped(operation, class_name)), "Get object")
-    # Without a class name, servers take any class that has the uuid, even the copy of an unfinished migration.
+    # Without a class name, servers pick any class that has the uuid, even the copy of an unfinished migration.
     may_be_copy = class_name is None and found and split_version(found.get("class", ""))[1] > 1
     if may_be_copy and (name := (yield from class_to_ask(uuid, tenant))):
         return (
@@ -96,7 +96,10 @@ def _with_reason(rejection: Response, uuid: str, class_name: str | None, tenant:
 
 
 def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
-    """Return True if the server has an object as writing it would leave it. False also means "unknown"."""
+    """Return True if the server already has the object `sent`, with the content that writing it would store.
+
+    False means that the object is missing or differs, or that the client can't prove that the contents are equal.
+    """
     stored = yield from get_object(
         sent["id"], sent["class"], include="vector", consistency_level=consistency_level, tenant=sent.get("tenant")
     )
@@ -111,39 +114,46 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
 
 
 def scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:
-    """Return the operation, without the class in its path if there is no class name."""
+    """Return the operation unchanged if `class_name` is given, and otherwise without the class in its URL path."""
     if class_name is not None:
         return operation
     return operations.amended(operation, path=operation.path.replace("/{className}", ""))
 
 
 def found_object(response: Response, context: str) -> JsonObject | None:
+    """Return the object in a response, or None for status 404.
+
+    Any other error status is raised, with `context` at the start of the message.
+    """
     if expect(response, context, 200, 404).status_code == 404:
         return None
     return decode_object(response, context)
 
 
-# The list of a class: its objects in the order of their uuids, one page after the other.
+# List the objects of a class page by page, in the order of their uuids.
 #
-# It comes from one replica, whatever the consistency level. `weaviate._server.replicas` makes all replicas equal.
+# The server lists the objects of one replica, at every consistency level. `weaviate._server.replicas` has the requests
+# that bring the replicas into agreement first.
 
 
 _FIRST_PAGE, _LARGEST_PAGE, _GROWTH = 100, 2000, 4
 
 _PAGE_BYTES = 4 * 2**20
-"""Pages grow to about this size. It takes much longer than a round trip to send, and little memory."""
+"""The target size of a page, in bytes. Its transfer takes much longer than a round trip, but needs little memory."""
 
 
 _REQUEST_COST = 20
-"""A request takes about as long as this number of objects in a response."""
+"""The overhead of one request, as the number of objects whose transfer takes the same time."""
 
 
 class Pager:
-    """Reads the list of a class or tenant. `limit` is the size of the next page, and `after` the uuid that it follows.
+    """Cursor pagination over the objects of a class or tenant, in the order of their uuids.
 
-    The limit shrinks to what the server's QUERY_MAXIMUM_RESULTS allows. With the size "auto", pages grow, because each
-    costs a round trip. If a larger page fails where one of the first size works, all later ones have that size: a
-    timeout or a limit of bytes may be the reason.
+    `limit` is the size of the next page, and `after` is the uuid after which the next page starts. The limit shrinks if
+    it exceeds the server's QUERY_MAXIMUM_RESULTS.
+
+    With `size="auto"`, the pages grow, because each page costs a round trip. If a large page fails and a page of the
+    initial size then succeeds, all later pages keep the initial size: the cause may be a timeout or a size limit.
     """
 
     def __init__(self, class_name: str, tenant: str | None, size: int | Literal["auto"], after: str = "") -> None:
@@ -151,7 +161,7 @@ class Pager:
         self.class_name, self.tenant, self.after = class_name, tenant, after
 
     def next_page(self, include: str | None = None) -> Flow[list[JsonObject]]:
-        """Return the next objects, and none at the end."""
+        """Return the next page of objects, and advance the cursor. Return an empty list after the last page."""
         try:
             page = yield from self.page(self.after, include)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateConnectionError):
@@ -165,7 +175,10 @@ class Pager:
         return page
 
     def page(self, after: str, include: str | None = None, *, most: int | None = None) -> Flow[list[JsonObject]]:
-        """Return the objects that follow a uuid: `limit` of them, or at `most` so many. The first ones follow ""."""
+        """Return one page of the objects that follow the uuid `after`, without advancing the cursor.
+
+        `after=""` reads the first page. `most` caps the size of this page, which is otherwise `self.limit`.
+        """
         limit = min(self.limit, most or self.limit)
         response = yield operations.objects_list.build(
             after=after, class_=self.class_name, include=include, limit=limit, tenant=self.tenant
@@ -185,9 +198,10 @@ class Pager:
         return objects
 
     def listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
-        """Return the objects with these uuids, which are in order. Deleted objects are missing.
+        """Return the objects with the given uuids, which must be sorted. Objects that no longer exist are left out.
 
-        It reads the list from one to the next, and the objects between them where they are few.
+        Each request reads a page that starts at the next wanted uuid, so large gaps between the uuids are skipped. The
+        pages grow while they contain many wanted objects, and shrink otherwise.
         """
         wanted, position, most = set(uuids), 0, len(uuids)
         objects: list[JsonObject] = []

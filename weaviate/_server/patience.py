@@ -1,7 +1,10 @@
-"""Let a job wait for a server that restarts, a node that is starting, or a provider's rate limit.
+"""The retry policy of jobs, which wait for a server restart, a starting node, or a provider's rate limit.
 
-Imports, updates, deletes, readers, copies and schema changes are jobs. A single call has only the retries of the
-connection. While the server is down, a job polls the readiness endpoint, because its requests may pay for embeddings.
+Jobs are long-running calls: imports, bulk updates and deletes, iterations, exports, copies and schema changes. A single
+call has only the short retries of the connection.
+
+While the server is down, a job polls the readiness endpoint instead of repeating its request, because the request may
+pay for embeddings.
 """
 
 from __future__ import annotations
@@ -41,13 +44,13 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 RESTART_SECONDS = 180.0
-"""The longest wait for a server that is down."""
+"""The maximum number of seconds that a job waits for a server that is down."""
 
 PROBE_SECONDS = 2.0
-"""The time between two readiness checks."""
+"""The number of seconds between two readiness checks."""
 
 _ROUNDS = 3
-"""The number of retries while the server reports ready. A load balancer may still pick a node that is not."""
+"""The number of retries while the server reports ready. A load balancer may still route to a starting node."""
 
 _DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")
@@ -55,10 +58,14 @@ _LOG = logging.getLogger("weaviate")
 
 @dataclass
 class Attempts:
-    """The failures of one request.
+    """The retry state of one request of a job.
 
-    With `class_name`, "not found" is not final, because a starting node says that of everything. `retries` are the
-    client's, for a request that the connection does not repeat itself.
+    * `class_name`: if set, a "not found" error is checked before it is raised, because a node that is still loading
+      this class also returns that error.
+    * `retries`: the number of ordinary retries to make before waiting for a restart. It is set for requests that the
+      connection does not retry itself.
+    * `outages`: the number of failures so far that may mean that the server is unavailable.
+    * `refusals`: the number of failures so far because of a provider or a starting node.
     """
 
     class_name: str | None = None
@@ -68,10 +75,13 @@ class Attempts:
 
 
 class Patience:
-    """The waits of one job, which all its workers share. `job` names it in the log, as in "the import".
+    """The retry policy of one job, shared by all workers of the job.
 
-    After a wait in vain there is none until the server has responded again. With `needs_response`, there is also no
-    wait for a restart before its first response. A program that chose its own `Retry` gets none at all.
+    `job` names the job in the log, for example "the import". After one wait has timed out, later requests fail without
+    that wait, until a request succeeds again.
+
+    With `needs_response`, the job waits for a restart only after its first successful response. If the program has set
+    its own `Retry`, the job does not wait for a restart at all.
     """
 
     def __init__(self, connection: BaseConnection, job: str, *, needs_response: bool = False) -> None:
@@ -80,21 +90,24 @@ class Patience:
         self._policy = connection.retry_policy
         self._is_in_process = connection.is_in_process
         self._deadline = -math.inf if needs_response else math.inf
-        self._waits_in_vain = 0  # for a provider or a node, since the last success
+        self._waits_in_vain = 0  # the most retries that a request has used up since the last success
         self._successes = 0
         self._is_over = False
 
     def saw_response(self) -> None:
-        """Report that a request succeeded."""
+        """Record that a request succeeded. This resets the time limits, so the job may wait again."""
         self._deadline, self._waits_in_vain = math.inf, 0
         self._successes += 1
 
     def give_up(self) -> None:
-        """End the waits of all workers, because nobody needs their results any more."""
+        """Stop all workers from waiting and retrying, because the job no longer needs their results."""
         self._is_over = True
 
     def retry_flow(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
-        """Run a flow that is safe to repeat, again after each error that passes."""
+        """Run the idempotent flow `attempt()`, and run it again from the start after each transient error.
+
+        With `class_name`, a "not found" error is also retried while a node is loading that class.
+        """
         attempts = Attempts(class_name)
         while True:
             try:
@@ -107,10 +120,12 @@ class Patience:
                 return result
 
     def retry_any_error(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
-        """`retry_flow` for a job that needs all nodes, and that may leave a class unavailable if it gives up.
+        """Run the idempotent flow `attempt()`, and retry it after any error that a restarting node could cause.
 
-        A ready node fails in many ways while another one restarts. So every failure but a refusal is worth the waits,
-        whatever `Retry` the program has. An attempt that gets further calls `saw_response`, and they start anew.
+        This is for jobs that need all nodes, and that may leave a class unavailable if they give up. While one node
+        restarts, the other nodes fail in many ways. So every error status except 400, 401 and 403 is retried, whatever
+        `Retry` the program has set. An attempt that makes progress calls `saw_response`, which resets the number of
+        retries.
         """
         waits = 0
         while True:
@@ -136,11 +151,14 @@ class Patience:
                 return result
 
     def retry_requests(self, flow: Flow[T]) -> Flow[T]:
-        """Run a flow once. Each of its requests is sent again after an error that passes, if that is safe."""
+        """Run a flow once, and retry its individual requests after transient errors, where a retry is safe."""
         return intercept(flow, self._send)
 
     def wait_after(self, error: WeaviateBaseError, attempts: Attempts) -> Flow[bool]:
-        """Wait after the failure of a request that is safe to repeat. Return False if waiting does not help."""
+        """Wait after an idempotent request failed with `error`. Return True if the caller should send it again.
+
+        Return False if the error is permanent, or if the retries are used up. This method updates `attempts`.
+        """
         if self._policy.settings is None or self._is_over:
             return False
         if waits := _waits_for(error):
@@ -148,7 +166,7 @@ class Patience:
         if attempts.class_name and not self._is_in_process and _is_not_found(error):
             if is_starting := (yield from _is_starting(attempts.class_name, error)):
                 return (yield from self.wait_for(LONG_WAITS, attempts))
-            attempts.class_name = None  # the node may have finished meanwhile, so the next answer counts
+            attempts.class_name = None  # the node may have just finished loading, so retry one last time
             return is_starting is not None
         attempts.outages += 1
         outage, rounds = outage_of(error), attempts.outages - attempts.retries
@@ -160,7 +178,11 @@ class Patience:
         return (yield from self._wait_until_ready(rounds, is_outage=outage is not None))
 
     def wait_for(self, waits: int, attempts: Attempts) -> Flow[bool]:
-        """Wait after a refusal whose cause is worth so many `waits`. Return False if they are used up."""
+        """Back off before the next retry of a rejected request, and return True.
+
+        `waits` is the maximum number of retries for this kind of error. Return False without waiting if this request,
+        or another request of the job since the last success, has used up that many retries.
+        """
         attempts.refusals += 1
         if attempts.refusals > waits:
             self._waits_in_vain = max(self._waits_in_vain, waits)
@@ -172,7 +194,10 @@ class Patience:
         return True
 
     def is_down(self) -> Flow[bool]:
-        """Return True if the server is not ready, and there is time left to wait for it."""
+        """Return True if the server fails a readiness check and the job may still wait for a restart.
+
+        The first failed check starts the timeout for the restart, and logs a warning.
+        """
         if not self._has_time:
             return False
         try:
@@ -186,11 +211,17 @@ class Patience:
 
     @property
     def _has_time(self) -> bool:
+        """True if the job is allowed to wait for a restart, and that wait has not timed out."""
         is_patient = self._policy.settings == _DEFAULT_RETRY and not (self._is_in_process or self._is_over)
         return is_patient and self._clock() < self._deadline
 
     def _wait_until_ready(self, rounds: int, *, is_outage: bool) -> Flow[bool]:
-        """Return True if the server was down and is back, or if it is ready and the error was one of an outage."""
+        """Poll the readiness endpoint while the server is down. Return True if the request should be sent again.
+
+        That is the case if the server was down and is back. With `is_outage`, which means that the error itself
+        indicated an outage, it is also the case if the server was ready all along. `rounds` counts these retries for
+        the request: from the second retry on, a ready server gets a short pause.
+        """
         was_down = False
         while (yield from self.is_down()):
             was_down = True
@@ -202,10 +233,11 @@ class Patience:
         return True
 
     def _send(self, step: FlowStep) -> Flow[Response]:
+        """Send one request of a flow, with retries after transient errors. Return the last response, even an error."""
         if not isinstance(step, (Operation, Request)):
             return (yield step)
         is_safe = step.repeatable if isinstance(step, Request) else is_repeatable(step)
-        # Only for the list of a class, status 404 is not final. For other requests, it is an ordinary answer.
+        # Status 404 is retried only when listing the objects of a class. For other requests, it is a normal result.
         name = None if isinstance(step, Request) else step.query.get("class")
         attempts = Attempts(name if isinstance(name, str) else None)
         while True:
@@ -224,7 +256,10 @@ class Patience:
 
 
 def outage_of(error: BaseException) -> Outcome | None:
-    """Return the lost connection or the response behind an error, if the server or a provider is unavailable."""
+    """Return the connection error or the response behind an error, if the server or a provider is temporarily down.
+
+    Return None for any other error.
+    """
     if isinstance(error, WeaviateConnectionError):
         return None if error.is_lasting else error
     response = getattr(error, "response", None)
@@ -232,30 +267,31 @@ def outage_of(error: BaseException) -> Outcome | None:
 
 
 def may_pass(error: BaseException) -> bool:
-    """Return True for an error that a job waits out."""
+    """Return True if an error is transient, so that a job retries after it."""
     return outage_of(error) is not None or bool(_waits_for(error))
 
 
 def may_be_restart(error: WeaviateBaseError) -> bool:
-    """Return True for the errors of a server that is down or starting, and of a proxy in front of it."""
+    """Return True if an error may come from a server that is down or starting, or from a proxy in front of it."""
     if isinstance(error, WeaviateTimeoutError):
         return not error.sent
     return isinstance(error, WeaviateConnectionError) or getattr(error, "status_code", 0) >= 500
 
 
 def may_be_stored(error: WeaviateBaseError) -> bool:
-    """Return False if the error of a write proves that the server has stored nothing."""
-    # Status 200 leaves it open too: after a panic, servers send that with an empty body.
+    """Return True if a write may have been stored in spite of this error, and False if it certainly was not."""
+    # Status 200 proves nothing either: after a panic, servers return status 200 with an empty body.
     status = getattr(error, "status_code", 500)
     return error.sent if isinstance(error, WeaviateConnectionError) else status == 408 or not 300 <= status < 500
 
 
 def seconds_before(number: int, retry: Retry) -> float:
-    """Return the wait before a retry of a refused request. By default, it grows from 1 to 32 s."""
+    """Return the backoff in seconds before retry `number`, counted from 1. By default, it grows from 1 to 32 s."""
     return backoff(number, 2 * retry.base, 4 * retry.cap) * random.uniform(0.9, 1.0)  # noqa: S311 - spreads workers
 
 
 def _waits_for(error: BaseException) -> int:
+    """Return the maximum number of retries for an error of a provider or an unavailable node, or else 0."""
     if isinstance(error, ClassNotLoadedError):
         return LONG_WAITS
     if isinstance(error, ReplicasUnknownError):
@@ -263,19 +299,23 @@ def _waits_for(error: BaseException) -> int:
     if isinstance(error, WeaviateGraphQLError):
         return waits_for(str(error))
     response = getattr(error, "response", None)
-    # With a lower status, the text may quote any value of the request.
+    # Below status 500, the text may quote a user's value that looks like a provider's error.
     return waits_for(response.text) if isinstance(response, Response) and response.status_code >= 500 else 0
 
 
 def _may_pass(error: WeaviateBaseError) -> bool:
-    """Return False if no restart explains an error. A node that is starting causes 404 and 422, besides 500."""
+    """Return True if the restart of a node could explain an error. A starting node causes 404, 422 and 500."""
     if isinstance(error, UnexpectedStatusCodeException):
         return error.status_code not in {400, 401, 403}
     return not error.is_lasting if isinstance(error, WeaviateConnectionError) else getattr(error, "may_pass", False)
 
 
 def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:
-    """`is_loading` after an error. If that denies a class that the leader has, no permission for nodes is needed."""
+    """Return True if a "not found" error comes from a node that is still loading the class `name`.
+
+    Return None if the class does not exist. If the error says that the class is missing although the leader has it,
+    that is proof enough, and the client needs no permission to read the nodes.
+    """
     with suppress(WeaviateBaseError):
         if is_class_missing(str(error), name) and (yield from visible_class(name)):
             return True
@@ -283,6 +323,6 @@ def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:
 
 
 def _is_not_found(error: WeaviateBaseError) -> bool:
-    """Return True for the errors that a node has for a class that it has not loaded."""
+    """Return True if a node that has not loaded the class could have returned this error."""
     is_404 = getattr(error, "status_code", None) == 404
     return is_404 or isinstance(error, WeaviateGraphQLError) or is_class_missing(str(error))

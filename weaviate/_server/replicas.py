@@ -1,12 +1,13 @@
-"""Find out if the replicas of a class agree, and let the server repair them.
+"""Check whether the replicas of a class agree, and make the server repair the replicas that differ.
 
-A list of objects comes from one replica, and a count from one or from the majority. Three requests ask all of them,
-or at the level QUORUM a majority, which has each write that a majority has acknowledged:
+The server lists objects from one replica, and takes a count from one replica or from the majority. Only the three
+requests below ask all replicas. At the consistency level QUORUM they ask a majority, which has every write that a
+majority has acknowledged.
 
 * The dry run of a batch delete at ALL finds the objects that any replica has:
   https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/replica/finder.go#L130
-* A query at ALL tells for each object that it lists if all replicas have the same version.
-* Reading an object at ALL gives all replicas its newest version.
+* A query at ALL reports for each returned object whether all replicas have the same version.
+* Reading an object at ALL copies its newest version to all replicas (read repair).
 """
 
 from __future__ import annotations
@@ -33,27 +34,36 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 DryRun: TypeAlias = "Callable[[JsonObject], Flow[JsonObject]]"
-"""Takes a filter, and returns the `results` of a verbose dry run. Raises `ComparisonRefusedError`."""
+"""A function that runs a batch delete for a filter as a verbose dry run, and returns the `results` of the response.
+
+The function raises `ComparisonRefusedError` if the client may not make the dry run.
+"""
 
 _FIRST_THAT_ASKS_ALL = (1, 24, 26)
 """The oldest release whose dry run is known to ask all replicas."""
 
 _REPAIR_PAUSES = (0.0, 0.2, 1.0)
-"""A repair fails while another program writes the same object."""
+"""The seconds to wait before each attempt. A read repair fails while another program writes the same object."""
 
 _FIRST_UUID = "00000000-0000-0000-0000-000000000000"
 _UUID_DIGITS = 32
 _DIGITS_BEFORE_HYPHENS = frozenset({8, 12, 16, 20})
 
 _MOST_SPELLINGS = 8
-"""A prefix with more spellings drops the unused ones before it is split. Each letter doubles their number."""
+"""Above this number of spellings, a prefix drops its unused spellings before it is split.
+
+Each letter in a prefix doubles the number of spellings.
+"""
 
 _MOST_USED_SPELLINGS = 256
-"""This bounds the size of a filter, and the number of requests for a prefix."""
+"""The maximum number of spellings in use for one prefix. It bounds the size of a filter and the number of requests."""
 
 
 class ReplicasUnknownError(WeaviateBaseError):
-    """The replicas of a class can't be compared. `may_pass` is True if a node that returns would change that."""
+    """The replicas of a class can't be compared. `may_pass` is True if the error is transient.
+
+    The error is transient if the cause is a node that is down.
+    """
 
     def __init__(self, message: str = "", *, may_pass: bool = False) -> None:
         super().__init__(message)
@@ -61,11 +71,14 @@ class ReplicasUnknownError(WeaviateBaseError):
 
 
 class ComparisonRefusedError(ReplicasUnknownError):
-    """The client lacks a permission, or the server a feature, that the comparison of replicas needs."""
+    """The replicas can't be compared because the client lacks a permission, or because the server is too old."""
 
 
 class Replica(NamedTuple):
-    """A shard on one node."""
+    """The copy of one shard on one node.
+
+    `status` is the indexing status of the copy, and `queue` is the number of vectors that wait to be indexed.
+    """
 
     shard: str
     status: str
@@ -75,9 +88,10 @@ class Replica(NamedTuple):
 
 
 class Found(NamedTuple):
-    """The result of a dry run. A read-only shard lists one "" in place of its uuids.
+    """The matches that the dry run of a batch delete found.
 
-    If `is_cut` is True, there may be more matches than `total` and `uuids` say.
+    `total` is the number of matches. For a read-only shard, `uuids` has a single "" instead of the uuids of that shard.
+    If `is_cut` is True, the server truncated the response, so there may be more matches than `total` and `uuids` show.
     """
 
     total: int
@@ -86,13 +100,14 @@ class Found(NamedTuple):
 
 
 def read_replicas(name: str, *, only_healthy: bool = True) -> Flow[list[Replica] | None]:
-    """Return the shards of a class on all nodes that answer, or None if the caller's role may not read them.
+    """Return the replicas of a class's shards on all responding nodes, or None if the client may not read the nodes.
 
-    A node that answers calls itself unhealthy for a while after it has lost contact with another one.
+    `only_healthy=False` includes the nodes that respond but report themselves as unhealthy. A node does that for a
+    while after it has lost contact with another node.
     """
     if (nodes := (yield from read_nodes(name))) is None:
         return None
-    # The request succeeds while nodes are down. Servers list these as UNAVAILABLE or TIMEOUT, without shards:
+    # The request succeeds even if a node is down. That node is listed as UNAVAILABLE or TIMEOUT, without shards:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L75-L94
     return [
         Replica(
@@ -109,9 +124,10 @@ def read_replicas(name: str, *, only_healthy: bool = True) -> Flow[list[Replica]
 
 
 def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> Flow[T | None]:
-    """Run a comparison if a class has replicas. Raises `ReplicasUnknownError` unless all answer, before and after.
+    """Run the flow `comparison`, and check before and after it that all replicas of the class respond.
 
-    A dry run leaves out nodes that are down, silently.
+    The checks are needed because a dry run silently skips nodes that are down. Raise `ReplicasUnknownError` if a
+    replica does not respond. For a class without replication, return None without running the comparison.
     """
     if replication_factor(definition) == 1:
         return None
@@ -120,27 +136,31 @@ def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> F
     try:
         result = yield from comparison
     except WeaviateBaseError:
-        yield from check_nodes(definition, "ALL")  # a node that left is the better explanation
+        yield from check_nodes(definition, "ALL")  # if a node went down, raise that as the clearer error
         raise
     yield from check_nodes(definition, "ALL")
     return result
 
 
 def check_version(name: str, version: str) -> None:
-    """Raise `ComparisonRefusedError` if the dry run of a server may ask only one replica."""
+    """Raise `ComparisonRefusedError` if the server is so old that its dry runs may ask only one replica."""
     if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
         raise ComparisonRefusedError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
 
 
 class Answering(NamedTuple):
-    """The nodes that have loaded replicas. `is_complete` is True if no replica is missing."""
+    """The names of the nodes that have loaded a replica of a class. `is_complete` is True if no replica is missing."""
 
     nodes: frozenset[str]
     is_complete: bool
 
 
 def check_nodes(definition: JsonObject, level: str, tenant: str | None = None) -> Flow[Answering]:
-    """Raise `ReplicasUnknownError` unless each shard, or that of a tenant, has enough replicas for QUORUM or ALL."""
+    """Check that each shard has enough loaded replicas for the consistency level, and return their nodes.
+
+    `level` is QUORUM or ALL. With `tenant`, only the shard of that tenant is checked. Raise `ReplicasUnknownError` if a
+    shard has too few replicas, or if the client may not read the nodes.
+    """
     name, factor = definition["class"], replication_factor(definition)
     needed = factor if level == "ALL" else factor // 2 + 1
     for seconds in _REPAIR_PAUSES:  # nodes create shards one after the other
@@ -159,7 +179,10 @@ def check_nodes(definition: JsonObject, level: str, tenant: str | None = None) -
 
 
 def check_level(name: str, tenant: str | None, level: str) -> Flow[None]:
-    """Raise unless enough replicas answer a read. This needs no permission for nodes, but asks only one shard."""
+    """Raise `ReplicasUnknownError` if a test read at the consistency level `level` fails with a server error.
+
+    Unlike `check_nodes`, this check needs no permission to read the nodes, but it covers only one shard.
+    """
     response = yield operations.objects_class_head.build(name, _FIRST_UUID, consistency_level=level, tenant=tenant)
     if response.status_code >= 500:
         raise ReplicasUnknownError(
@@ -168,7 +191,10 @@ def check_level(name: str, tenant: str | None, level: str) -> Flow[None]:
 
 
 def dry_run_by_rest(name: str, tenant: str | None, level: str, where: JsonObject) -> Flow[JsonObject]:
-    """With its first three arguments, this is a `DryRun`."""
+    """Run a batch delete for the filter `where` as a dry run through the REST API, and return its `results`.
+
+    Nothing is deleted. With its first three arguments bound, this function is a `DryRun`.
+    """
     body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": where}}
     response = yield operations.batch_objects_delete.build(body=body, consistency_level=level, tenant=tenant)
     if response.status_code == 403:
@@ -179,9 +205,10 @@ def dry_run_by_rest(name: str, tenant: str | None, level: str, where: JsonObject
 
 
 class _Prefix(NamedTuple):
-    """The first digits of some uuids, in each way that they may be written.
+    """A prefix of uuids, with all the spellings in which the server may have indexed that prefix.
 
-    A REST batch indexes a uuid as it was given, for example in upper case, and filters compare it byte by byte:
+    `digits` is the number of hex digits in the prefix. A REST batch indexes a uuid exactly as it was given, for example
+    in upper case, and filters compare it byte by byte:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167-L176
     """
 
@@ -189,23 +216,29 @@ class _Prefix(NamedTuple):
     spellings: tuple[str, ...] = ("", "{", "urn:uuid:")
 
     def longer(self, digit: str) -> _Prefix:
-        """Return the prefix with one more digit."""
+        """Return the prefix extended by one hex digit.
+
+        The new spellings have the digit in lower and upper case. Where a uuid has a hyphen before the digit, they
+        include the forms with and without the hyphen.
+        """
         separators = ("-", "") if self.digits in _DIGITS_BEFORE_HYPHENS else ("",)
         cases = dict.fromkeys((digit, digit.upper()))
         return _Prefix(self.digits + 1, tuple(map("".join, product(self.spellings, separators, cases))))
 
     def where(self) -> JsonObject:
-        """Return the REST filter for these uuids. One filter has all spellings, so that no object counts twice."""
+        """Return a REST filter for the uuids with this prefix. It covers all spellings, so no object counts twice."""
         operands = [{"path": ["id"], "operator": "Like", "valueText": f"{each}*"} for each in self.spellings]
         return operands[0] if len(operands) == 1 else {"operator": "Or", "operands": operands}
 
 
 class MatchesOnAnyReplica:
-    """Finds the matches of a filter that any replica has, in parts that fit into the response to a dry run.
+    """A reader for the objects that match a filter on at least one replica. It finds them with dry runs of a delete.
 
-    A response lists at most QUERY_MAXIMUM_RESULTS objects, and servers may stop counting one object later. So a full
-    response is split by the next digit of the uuids. The methods raise `ReplicasUnknownError` if that does not help.
-    Without `dry_run`, the REST API asks all replicas.
+    A response lists at most QUERY_MAXIMUM_RESULTS objects, and servers may stop counting one object later. So if a
+    response is full, the reader splits the range of uuids by the next hex digit, and asks for each part. The methods
+    raise `ReplicasUnknownError` if splitting does not help.
+
+    By default, `dry_run` uses the REST API at the consistency level ALL.
     """
 
     def __init__(
@@ -230,7 +263,7 @@ class MatchesOnAnyReplica:
         return None
 
     def count(self) -> Flow[int]:
-        """Return the number of matches, in place of their parts. This also works while shards are read-only."""
+        """Read all remaining parts, and return only the number of matches. This also works for read-only shards."""
         total = 0
         while (found := (yield from self.next_part())) is not None:
             total += found.total
@@ -242,6 +275,7 @@ class MatchesOnAnyReplica:
         return total
 
     def _split(self, prefix: _Prefix) -> Flow[None]:
+        """Queue the 16 prefixes that extend `prefix` by one hex digit."""
         if prefix.digits == _UUID_DIGITS:
             raise ReplicasUnknownError(
                 f"the replicas of {self._name} can't be compared: a dry run for the uuid {prefix.spellings[0]} does "
@@ -253,6 +287,7 @@ class MatchesOnAnyReplica:
             self._waiting += [prefix.longer(digit) for digit in "0123456789abcdef"]
 
     def _with_used_spellings(self, prefix: _Prefix) -> Flow[_Prefix]:
+        """Return the prefix with only the spellings that match an object. This costs one dry run for each spelling."""
         used: list[str] = []
         for spelling in prefix.spellings:
             found = yield from self._find(_Prefix(prefix.digits, (spelling,)))
@@ -270,7 +305,7 @@ class MatchesOnAnyReplica:
             return {"operator": "And", "operands": [self._where, prefix.where()]}
         if prefix.digits:
             return prefix.where()
-        # Servers refuse a batch delete without a filter, so "all objects" is a filter that every uuid matches:
+        # Servers reject a batch delete without a filter, so "all objects" is a filter that every uuid matches:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L138-L140
         return self._where or {"path": ["id"], "operator": "GreaterThanEqual", "valueText": _FIRST_UUID}
 
@@ -287,7 +322,10 @@ class MatchesOnAnyReplica:
 
 
 def repair_by_reading(name: str, tenant: str | None, uuids: Sequence[str], level: str) -> Flow[dict[str, str]]:
-    """Give the replicas that a level asks the newest version of some objects. Return the reasons where that fails."""
+    """Read objects at a consistency level, so that the server copies their newest versions to the replicas it asks.
+
+    Each object is tried up to three times. Return the server's error text for each uuid that still fails.
+    """
     failed = dict.fromkeys(uuids, "")
     for seconds in _REPAIR_PAUSES:
         if failed:

@@ -1,4 +1,4 @@
-"""Create and change classes, aliases, shards and tenants, for imports, copies and schema changes."""
+"""Requests that read and change classes, aliases, shards and tenants. Resources, imports and migrations share them."""
 
 from __future__ import annotations
 
@@ -38,25 +38,33 @@ if TYPE_CHECKING:
 IndexName: TypeAlias = Literal["filterable", "rangeFilters", "searchable"]
 
 _TENANTS_PER_REQUEST = 100
-"""The most tenants that servers from 1.26 on change with one request."""
+"""The maximum number of tenants that servers of version 1.26 and later change in one request."""
 
 _INDEX_PAUSES = (0.02, 0.1, 0.5, 2.0, 5.0)
 
 
 def read_class(name: str) -> Flow[JsonObject]:
-    """Read a class, also by an alias that the leader has and this node does not know yet."""
+    """Return the definition of a class, or raise `ClassNotFoundError`.
+
+    `name` may be an alias, even an alias that only the leader of the cluster knows so far.
+    """
     return (yield from catalog.find_class(name)) or (
         yield from catalog.read_class((yield from catalog.resolve(name)), suggest=False)
     )
 
 
 def create_class(definition: JsonObject) -> Flow[None]:
-    """Create a class. Named vectors beside one without a name are left to `add_vectors`."""
+    """Create a class. Raise `MigrationError` if the server has reached its limit of classes.
+
+    Servers reject a new class that has both an unnamed vector and named vectors. For such a definition, the named
+    vectors are left out, and the caller adds them with `add_vectors`.
+    """
     body = creatable(without_named_vectors(definition))
-    if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):  # 1.30 sets it only if all are left out
+    # 1.30 turns usingBlockMaxWAND on by default only if the request has no settings for the inverted index.
+    if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):
         body["invertedIndexConfig"]["usingBlockMaxWAND"] = True
     response = yield operations.schema_objects_create.build(body=body)
-    # For the limit of collections, 1.30 answers 422. 1.39 answers 429, although it is no rate limit:
+    # At the limit of collections, 1.30 returns 422. 1.39 returns 429, although this is not a rate limit:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_schema.go#L97-L100
     if response.status_code in {422, 429} and has_too_many_classes(response.text):
         raise MigrationError(
@@ -68,7 +76,11 @@ def create_class(definition: JsonObject) -> Flow[None]:
 
 
 def fitted_classes(classes: Sequence[JsonObject], say: Callable[[str, str], None]) -> Flow[list[JsonObject]]:
-    """Return the classes of another server without the modules and replicas that this one lacks, and `say` that."""
+    """Adapt class definitions from another server to this server, which may lack vectorizers or have fewer nodes.
+
+    Each adaptation is reported by calling `say(class_name, text)`. The text continues a sentence whose subject is this
+    server, such as "has no more nodes, ...".
+    """
     modules, nodes = section((yield from catalog.read_meta()), "modules"), 1
     if (factor := max(map(replication_factor, classes), default=1)) > 1:
         nodes = len((yield from catalog.read_nodes()) or ()) or factor
@@ -84,10 +96,13 @@ def fitted_classes(classes: Sequence[JsonObject], say: Callable[[str, str], None
 def create_classes(
     classes: Sequence[JsonObject], say: Callable[[str, str], None], existing: Container[str] = ()
 ) -> Flow[None]:
-    """Create the classes of another server, and finish those that are `existing`. Safe to repeat.
+    """Create classes from the definitions of another server. This function is idempotent.
 
-    References, and named vectors beside one without a name, can only be added afterwards. If the server does not allow
-    an index or a compression, it chooses its own, and `say` gets the class and the end of a sentence about that.
+    The classes whose names are in `existing` are not created again, but get their missing cross-references and named
+    vectors. Cross-references, and named vectors next to an unnamed vector, are added after all classes exist.
+
+    If the server does not allow a vector index type or a compression, the class gets the server's default. That is
+    reported by calling `say(class_name, text)`, where the text continues a sentence whose subject is the server.
     """
     for item in classes:
         if item["class"] not in existing:
@@ -103,6 +118,10 @@ def create_classes(
 def _send_as_allowed(
     send: Callable[[JsonObject], Flow[None]], definition: JsonObject, say: Callable[[str, str], None]
 ) -> Flow[None]:
+    """Run `send(definition)`, and retry without a vector index type or compression that the server does not allow.
+
+    Each removed setting is reported through `say`. An error that says that the class already exists is ignored.
+    """
     try:
         yield from send(definition)
     except UnexpectedStatusCodeException as error:
@@ -111,16 +130,16 @@ def _send_as_allowed(
             kind = "compression" if refusal["restriction"] == "compression" else "vector index"
             say(definition["class"], f"allows only {', '.join(refusal['allowed'])} as {kind}, and uses its default")
             yield from _send_as_allowed(send, allowed, say)
-        elif not is_name_taken(str(error)):  # another program was faster
+        elif not is_name_taken(str(error)):  # else another program has just created the class
             raise
 
 
 def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
-    """Add the named vectors of a definition that a class lacks."""
+    """Add the named vectors of `definition` that the class `name` does not have yet."""
     stored = yield from read_class(name)
     wanted, existing = section(definition, "vectorConfig"), section(stored, "vectorConfig")
     if wanted.keys() - existing.keys():
-        # Servers reset the settings that an update leaves out, so it has the whole stored definition.
+        # Servers reset the settings that an update leaves out, so the request has the whole stored definition.
         yield from update_class(stored | {"vectorConfig": wanted | existing})
 
 
@@ -135,19 +154,22 @@ def add_property(name: str, definition: Mapping[str, Any]) -> Flow[None]:
 
 
 def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
-    """Add properties as a server has reported them."""
+    """Add properties to a class. The definitions may come from a server: the settings that it computes are removed."""
     for item in properties:
         yield from add_property(name, creatable(item))
 
 
 def add_missing_properties(name: str, properties: Sequence[JsonObject]) -> Flow[None]:
-    """Add the properties that a class lacks, unless it is hidden. References, whose class may be missing, are last."""
+    """Add the given properties that the class does not have yet. Do nothing if the class is missing or unreadable.
+
+    Cross-references are added last, because adding one fails if its target class does not exist.
+    """
     definition = (yield from catalog.visible_class(name)) if properties else None
     for item in sorted(properties, key=is_reference):
         if definition and item["name"] not in properties_by_name(definition):
             try:
                 yield from add_properties(definition["class"], [item])
-            except UnexpectedStatusCodeException:  # another program may have been faster
+            except UnexpectedStatusCodeException:  # another program may have just added the property
                 if item["name"] not in properties_by_name((yield from catalog.find_class(name)) or {}):
                     raise
 
@@ -168,15 +190,15 @@ def list_shards(name: str, tenant: str | None = None) -> Flow[list[Any]]:
 
 
 def read_shards(name: str) -> Flow[dict[str, str]]:
-    """Return the status of each shard. All tenants must be active."""
+    """Return a map from each shard of a class to its status, such as "READY". All tenants must be active."""
     response = yield from _ask_for_shards(name)
     return {item["name"]: item["status"] for item in decode_list(response, f"Get shards of class {name}")}
 
 
 def is_half_created(name: str, inventory: Inventory) -> Flow[bool]:
-    """Return True if a class has no index. It has no objects, and takes none.
+    """Return True if a class is in the schema but has no index, so that it has no objects and can't store any.
 
-    Servers before 1.25 leave such a class if the client goes away while they create it.
+    Servers before 1.25 leave a class in this state if the client disconnects while they create the class.
     """
     if inventory.version >= (1, 25) or name not in inventory.classes:
         return False
@@ -184,7 +206,10 @@ def is_half_created(name: str, inventory: Inventory) -> Flow[bool]:
 
 
 def _ask_for_shards(name: str) -> Flow[Response]:
-    """Wait for the index of a class, which is listed in the schema before it has one."""
+    """Request the shards of a class, and retry for a few seconds while the class has no index. Return the response.
+
+    A new class appears in the schema before the server has created its index.
+    """
     request = operations.schema_objects_shards_get.build(name)
     response = yield request
     for seconds in _INDEX_PAUSES:
@@ -196,11 +221,12 @@ def _ask_for_shards(name: str) -> Flow[Response]:
 
 
 def may_have_several_nodes() -> Flow[bool]:
-    """Return False if the server is known to be a single node."""
+    """Return False if the server is known to be a single node. Return True for a cluster, or if that is unknown."""
     return len((yield from catalog.read_nodes()) or ()) != 1
 
 
 def set_shard(name: str, shard: str, status: str) -> Flow[JsonObject]:
+    """Set the status of one shard to "READY" or "READONLY", and return the server's response."""
     response = yield operations.schema_objects_shards_update.build(name, shard, body={"status": status})
     return decode_object(response, f"Update shard {shard} of class {name}")
 
@@ -211,27 +237,27 @@ def set_shards(name: str, shards: Iterable[str], status: str) -> Flow[None]:
 
 
 def list_tenants(name: str) -> Flow[dict[str, str]]:
-    """Return the status of each tenant: "HOT", "COLD", or one of offloading."""
+    """Return a map from each tenant of a class to its status: "HOT", "COLD", or an offloading status."""
     items = decode_list((yield operations.tenants_get.build(name)), f"Get tenants of class {name}")
     return {item["name"]: item.get("activityStatus") or "HOT" for item in items}
 
 
 def read_tenants(definition: JsonObject) -> Flow[dict[str, str]]:
-    """`list_tenants`, also for a class that has none."""
-    # For a class without multi-tenancy, servers answer with an error, not with an empty list:
+    """Return a map from each tenant of a class to its status. The map is empty for a class without multi-tenancy."""
+    # For a class without multi-tenancy, servers return an error instead of an empty list:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/cluster/schema/schema.go#L352-L354
     return (yield from list_tenants(definition["class"])) if has_tenants(definition) else {}
 
 
 def active_tenants(definition: JsonObject) -> Flow[list[str | None]]:
-    """Return the tenants whose objects can be read, or None as the only one for a class without tenants."""
+    """Return the sorted names of the active tenants of a class, or `[None]` for a class without multi-tenancy."""
     if not has_tenants(definition):
         return [None]
     return [name for name, status in sorted((yield from read_tenants(definition)).items()) if status == "HOT"]
 
 
 def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> Flow[None]:
-    """Give tenants a status. Missing ones are created if they are to be active."""
+    """Set the status of tenants. Missing tenants are created if `status` is "HOT", and skipped otherwise."""
     wanted = dict.fromkeys(tenants, status)
     existing = yield from ensure_tenants(definition, wanted if status == "HOT" else {})
     # Servers accept the creation of a tenant that exists, but keep its status. Only an update changes that.
@@ -240,7 +266,10 @@ def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> 
 
 
 def ensure_tenants(definition: JsonObject, statuses: Mapping[str, str]) -> Flow[dict[str, str]]:
-    """Add the tenants that a class lacks, and return the statuses of all."""
+    """Create the missing tenants of `statuses`, which maps names to statuses. Existing tenants keep their status.
+
+    Return the status of every tenant of the class.
+    """
     existing = yield from read_tenants(definition)
     missing = [(tenant, status) for tenant, status in statuses.items() if tenant not in existing]
     for start in range(0, len(missing), _TENANTS_PER_REQUEST):
@@ -253,7 +282,10 @@ def add_tenants(name: str, statuses: Sequence[tuple[str, str]]) -> Flow[None]:
 
 
 def update_tenants(name: str, statuses: Sequence[tuple[str, str]]) -> Flow[None]:
-    """Set the status of tenants. An empty list is sent too, so that the server reports a class without tenants."""
+    """Set the status of existing tenants, given as `(tenant, status)` pairs.
+
+    The request is sent even for an empty list, so that the server reports an error for a class without multi-tenancy.
+    """
     tenants = _tenants(statuses)
     for start in range(0, len(tenants) or 1, _TENANTS_PER_REQUEST):
         response = yield operations.tenants_update.build(name, body=tenants[start : start + _TENANTS_PER_REQUEST])
@@ -264,7 +296,7 @@ def _tenants(statuses: Sequence[tuple[str, str]]) -> list[JsonObject]:
     return [{"activityStatus": status, "name": tenant} for tenant, status in statuses]
 
 
-# Deletes. In a migration, only the gate calls them.
+# Deletes. In a migration, only `weaviate.migration.gate` may call these functions.
 
 
 def delete_class(name: str) -> Flow[None]:

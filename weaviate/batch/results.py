@@ -18,11 +18,13 @@ if TYPE_CHECKING:
 @upgrade_pickles()
 @dataclass(frozen=True, slots=True)
 class FailedItem:
-    """An object or reference that was not stored, or may not have been.
+    """An object or cross-reference that was not stored, or may not have been stored.
 
-    `stored` is False if it is not on the server, and None if that is unknown. `uuid` and `class_name` belong to the
-    object, or to the object that the reference starts from. `index` counts the items that were added before it since
-    the outermost `with` block began: in an import, it is the number of the row. `line` is its line in an imported file.
+    `stored` is False if the item is not on the server, and None if that is unknown. `uuid` and `class_name` identify
+    the object, or the object that the cross-reference starts from.
+
+    `index` is the number of items that were added before this item since the outermost `with` block began. In an
+    import, `index` is the number of the row, and `line` is the line of the row in the imported file.
     """
 
     kind: Kind
@@ -50,7 +52,7 @@ class FailedItem:
 
 @dataclass(frozen=True, slots=True)
 class BatchSnapshot:
-    """The number of items in each state, all at the same moment. `added` is the sum of the others."""
+    """The number of batch items in each state, all counted at the same moment. `added` is the sum of all states."""
 
     added: int
     stored: int
@@ -61,7 +63,7 @@ class BatchSnapshot:
 
 
 class SkippedRow(NamedTuple):
-    """A row of a file that is no object, such as a title or a row without values."""
+    """A row of a file that was skipped because it is not an object, such as a title line or an empty row."""
 
     line: int
     reason: str
@@ -72,8 +74,9 @@ class SkippedRow(NamedTuple):
 class UpdateResult:
     """The result of `batch.update_objects`. With `dry_run`, the numbers say what would happen.
 
-    Each of the `matches`, which are the rows or the objects that the filter found, is counted in `updated`, `created`
-    or `unchanged`, or listed in `failed`. Unchanged are rows without values and typed objects without changes.
+    `matches` is the number of given rows, or of the objects that the filter found. Each match is counted in `updated`,
+    `created` or `unchanged`, or is listed in `failed`. `unchanged` counts rows without values and typed objects without
+    changes.
     """
 
     matches: int
@@ -88,12 +91,15 @@ class UpdateResult:
 @upgrade_pickles()
 @dataclass(frozen=True, slots=True)
 class ImportResult:
-    """The result of an import: `read` is the sum of `stored`, `len(failed)`, `skipped` and `replaced`.
+    """The result of an import. `read` is the sum of `stored`, `len(failed)`, `skipped` and `replaced`.
 
-    `skipped` counts the rows of a file that are no objects, and `skipped_rows` has line and reason of the first 1,000.
-    `replaced` counts the rows whose uuid a later row has too.
-    `without_key` counts the rows that got a random uuid because their key is blank, so each import stores them again.
-    `rows_without_key` has the indexes of the first 1,000.
+    `skipped` counts the rows of a file that are not objects. `skipped_rows` has the line and the reason for the first
+    1,000 skipped rows.
+
+    `replaced` counts the rows that have the same uuid as a later row.
+
+    `without_key` counts the rows that got a random uuid because their key is blank. A repeated import stores these rows
+    again. `rows_without_key` has the indexes of the first 1,000 of these rows.
     """
 
     read: int
@@ -113,7 +119,7 @@ class ImportResult:
 
     @property
     def refused(self) -> list[FailedItem]:
-        """The items of `failed` that were never sent, because they have a value that can't be sent, for example."""
+        """The items of `failed` that the client never sent, for example because a value can't be serialized."""
         return [item for item in self.failed if item.attempts == 0]
 
     def _repr_html_(self) -> str:
