@@ -191,7 +191,8 @@ class UnexpectedStatusCodeException(WeaviateBaseError):
             shown = repr(response.text[:SNIPPET_LENGTH])
         text = f"{message}! Unexpected status code: {response.status_code}, with response body: {shown}."
         note: str = getattr(response, "note", "")
-        if explanation := note or redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code):
+        explanation = note or redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code)
+        if explanation:
             text += f" {explanation}"
         super().__init__(with_advice(text))
 
@@ -253,7 +254,8 @@ class GraphQLRequiredError(WeaviateQueryError):
 
     def __init__(self, clause: str) -> None:
         self.clause = clause
-        fix = next((fix for ends, fix in _REPLACEMENTS.items() if clause.endswith(ends)), f"remove {clause}")
+        replacements = (advice for endings, advice in _REPLACEMENTS.items() if clause.endswith(endings))
+        fix = next(replacements, f"remove {clause}")
         super().__init__(f"{clause} needs the GraphQL API: use a server that has it (DISABLE_GRAPHQL=false), or {fix}")
 
 

@@ -36,7 +36,10 @@ def through_alias(call: Callable[..., Flow[T]], name: str, *arguments: object) -
     try:
         return (yield from call(name, *arguments))
     except UnexpectedStatusCodeException as error:
-        if not is_unknown_class(error.response) or (stored := (yield from resolve(name))) == name:
+        if not is_unknown_class(error.response):
+            raise
+        stored = yield from resolve(name)
+        if stored == name:
             raise
     return (yield from call(stored, *arguments))
 
@@ -51,9 +54,12 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
     referenced = referred_classes(*classes)
     known: dict[str, JsonObject] = {}
     for item in classes:
-        name, alias = item["class"], marked_alias(item)
-        holds = alias is not None and name not in referenced and (yield from resolve(alias)) == name
-        known[name] = under_alias(item) | {"class": alias if holds else name}
+        name = item["class"]
+        alias = marked_alias(item)
+        uses_alias = False
+        if alias is not None and name not in referenced:
+            uses_alias = (yield from resolve(alias)) == name
+        known[name] = under_alias(item) | {"class": alias if uses_alias else name}
     return known
 
 
@@ -106,8 +112,10 @@ def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
         if response.status_code == 404:
             continue
         state = orjson.loads(decode_object(response, f"Read {name}")["properties"]["state"])
-        order, is_unmarked = state["order"], "format" not in state  # by version 0.3.0
-        copy, in_use = order["copy"], (yield from resolve(order["name"]))
+        order = state["order"]
+        is_unmarked = "format" not in state  # version 0.3.0 wrote no format, and did not mark its copies
+        copy = order["copy"]
+        in_use = yield from resolve(order["name"])
         is_copy = copy in classes and (is_unmarked or copy_mark(order["request"], copy) in marks_of(classes[copy]))
         if is_copy and copy != in_use:
             originals[copy] = in_use
@@ -123,7 +131,10 @@ def delete_class(name: str, release: tuple[int, ...]) -> Flow[None]:
     Servers ignore a request to delete a class by its alias, but report success. `release` is the server's version.
     """
     yield from schema_calls.delete_class(name)
-    if release < FIRST_WITH_ALIASES or (stored := (yield from resolve(name))) == name:
+    if release < FIRST_WITH_ALIASES:
+        return
+    stored = yield from resolve(name)
+    if stored == name:
         return
     definition = (yield from find_class(stored)) or {}
     if marked_alias(definition) == name:
@@ -147,11 +158,13 @@ def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
     """
     context = f"Remove tenants of class {name}"
     response = yield operations.tenants_delete.build(name, body=tenants)
-    if is_unknown_class(response) and (stored := (yield from resolve(name))) != name:
-        if marked_alias((yield from find_class(stored)) or {}) == name:
+    stored = (yield from resolve(name)) if is_unknown_class(response) else name
+    if stored != name:
+        definition = yield from find_class(stored)
+        if marked_alias(definition or {}) == name:
             response = yield operations.tenants_delete.build(stored, body=tenants)
         else:
-            context = f"{_refusal(name, stored)}. {context}"
+            context = f"{_alias_explanation(name, stored)}. {context}"
     expect(response, context, 200)
 
 
@@ -161,14 +174,18 @@ def update_class(name: str, stored: JsonObject, changed: JsonObject) -> Flow[Non
     A new time to live deletes objects. So a change that sets one is not applied through a user's own alias: it raises
     the server's error with an explanation.
     """
-    context, target, ttl = f"Update class {name}", stored.get("class", name), section(changed, "objectTtlConfig")
+    context = f"Update class {name}"
+    target = stored.get("class", name)
+    ttl = section(changed, "objectTtlConfig")
     if target != name:
-        if ttl.get("enabled") and ttl != section(stored, "objectTtlConfig") and marked_alias(stored) != name:
-            context, target = f"{_refusal(name, target)}. {context}", name  # servers reject the alias
+        sets_new_ttl = ttl.get("enabled") and ttl != section(stored, "objectTtlConfig")
+        if sets_new_ttl and marked_alias(stored) != name:
+            context = f"{_alias_explanation(name, target)}. {context}"
+            target = name  # the request goes to the alias, which the server rejects
         changed = changed | {"class": target}
     expect((yield operations.schema_objects_update.build(target, body=changed)), context, 200)
 
 
-def _refusal(name: str, stored: str) -> str:
+def _alias_explanation(name: str, stored: str) -> str:
     """Return the error text that explains why nothing is deleted through the alias `name` of the class `stored`."""
     return f"{name} is an alias without the mark of schema.apply, so nothing is deleted through it: use {stored}"

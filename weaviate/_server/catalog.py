@@ -72,11 +72,16 @@ def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     the error suggests the most similar class name.
     """
     response = yield operations.schema_objects_get.build(name)
-    if suggest:
-        if response.status_code == 404 and (definition := (yield from _behind_alias(name)).definition):
-            return definition
-        return decode_object(response, (yield from reading_context(name, response)))
-    return decode_object(response, f"Get class {name}{', which does not exist' * (response.status_code == 404)}")
+    is_missing = response.status_code == 404
+    if not suggest:
+        context = f"Get class {name}, which does not exist" if is_missing else f"Get class {name}"
+        return decode_object(response, context)
+    if is_missing:
+        behind_alias = yield from _behind_alias(name)
+        if behind_alias.definition:
+            return behind_alias.definition
+    context = yield from reading_context(name, response)
+    return decode_object(response, context)
 
 
 class ClassLookUp(NamedTuple):
@@ -184,7 +189,10 @@ def read_inventory(version: tuple[int, ...] = ()) -> Flow[Inventory]:
 
 def read_aliases(version: tuple[int, ...]) -> Flow[dict[str, str]]:
     """Return a map from alias to class. The map is empty if the server is too old, or forbids listing aliases."""
-    if version < FIRST_WITH_ALIASES or (response := (yield operations.aliases_get.build())).status_code in {403, 404}:
+    if version < FIRST_WITH_ALIASES:
+        return {}
+    response = yield operations.aliases_get.build()
+    if response.status_code in {403, 404}:
         return {}
     return {item["alias"]: item["class"] for item in decode_object(response, "Get aliases").get("aliases") or ()}
 
@@ -195,7 +203,8 @@ def resolve(name: str) -> Flow[str]:
     stored = _class_of_alias(name, response)
     if stored is None and response.status_code == 403:
         # The role may not read aliases. If it may read the class, the definition has the real name of the class.
-        stored = ((yield from look_up_class(name, follows_alias=False)).definition or {}).get("class")
+        found = yield from look_up_class(name, follows_alias=False)
+        stored = (found.definition or {}).get("class")
     return stored or name
 
 
@@ -244,7 +253,8 @@ def read_nodes(class_name: str | None = None) -> Flow[list[JsonObject] | None]:
         response = yield operations.nodes_get_class.build(class_name, output="verbose")
     if response.status_code == 403:
         return None
-    return decode_object(response, f"Get the nodes{f' of class {class_name}' if class_name else ''}").get("nodes") or []
+    context = f"Get the nodes of class {class_name}" if class_name else "Get the nodes"
+    return decode_object(response, context).get("nodes") or []
 
 
 def is_loading(name: str) -> Flow[bool | None]:
@@ -280,7 +290,10 @@ def check_loaded(name: str, response: Response) -> Flow[bool]:
     Return True if the status is 404 although the class exists and is loaded. The caller must then send the request
     again, because a node may have finished loading after it responded. Otherwise return False.
     """
-    if response.status_code != 404 or (is_starting := (yield from is_loading(name))) is None:
+    if response.status_code != 404:
+        return False
+    is_starting = yield from is_loading(name)
+    if is_starting is None:
         return False
     if is_starting:
         raise ClassNotLoadedError.of(name, response)
@@ -293,7 +306,10 @@ def send_when_loaded(name: str, step: FlowStep) -> Flow[Response]:
     Raise `ClassNotLoadedError` if a node is still loading the class. This function does not wait for the node.
     """
     response = yield step
-    return (yield step) if (yield from check_loaded(name, response)) else response
+    must_repeat = yield from check_loaded(name, response)
+    if must_repeat:
+        response = yield step
+    return response
 
 
 def when_loaded(name: str, flow: Flow[T]) -> Flow[T]:
@@ -332,7 +348,10 @@ class Catalog:
     def recall(self, key: Hashable) -> Recalled:
         """Return the cached value for a key, and whether the value is still fresh. No request is sent."""
         entry = self._entries.get(key)
-        return Recalled() if entry is None else Recalled(entry[1], self.apis.is_current(entry[0]))
+        if entry is None:
+            return Recalled()
+        stamp, value = entry
+        return Recalled(value, self.apis.is_current(stamp))
 
     def learn(self, key: Hashable, look_up: Flow[T]) -> Flow[T]:
         """Run a lookup, cache its result under `key`, and return the result.
@@ -362,7 +381,10 @@ class Catalog:
         missing or the client may not read it. The definition is shared, so the caller must not modify it.
         """
         known = self.recall(name)
-        return known.value if known.is_current and not fresh else (yield from self.learn(name, visible_class(name)))
+        if known.is_current and not fresh:
+            definition: JsonObject | None = known.value
+            return definition
+        return (yield from self.learn(name, visible_class(name)))
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.apis,)

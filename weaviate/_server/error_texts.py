@@ -257,7 +257,10 @@ def lower_limit(refused: int, error: object) -> int | None:
     found = re.search(r"(?s)query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", str(error))
     if found is None:
         return None
-    return (int(found[1]) if found[1] and int(found[1]) < refused else refused // 2) or None
+    named_maximum = found[1]
+    if named_maximum and int(named_maximum) < refused:
+        return int(named_maximum) or None
+    return refused // 2 or None
 
 
 # Providers, and nodes that start or stop
@@ -313,9 +316,20 @@ def waits_for(text: str) -> int:
     status = provider_status(text)
     if status is None:
         return LONG_WAITS if has_no_index(text) or _has(_NOT_READY, text) else 0
-    if status == 429 and (_has(_USED_UP, text) or (_has(_NO_CREDIT, text) and not _has(_SOON, text))):
+    if status == 429 and _is_quota_exhausted(text):
         return 0
-    return LONG_WAITS if status in {429, 502, 503, 529} else SHORT_WAITS if status == 408 or status >= 500 else 0
+    if status in {429, 502, 503, 529}:
+        return LONG_WAITS
+    if status == 408 or status >= 500:
+        return SHORT_WAITS
+    return 0
+
+
+def _is_quota_exhausted(text: str) -> bool:
+    """Return True if a provider's status 429 is about a quota or credit that will not come back within minutes."""
+    if _has(_USED_UP, text):
+        return True
+    return _has(_NO_CREDIT, text) and not _has(_SOON, text)
 
 
 def is_refused_for_content(text: str) -> bool:
@@ -323,7 +337,8 @@ def is_refused_for_content(text: str) -> bool:
 
     For example, one text is too long. Errors about the account, such as a wrong API key, return False.
     """
-    is_of_account = _has(r"(?i)api[ _-]?(key|token)|credential|billing|quota|credit|balance", text)  # 400 at Google
+    # Google also returns status 400 for errors of the account.
+    is_of_account = _has(r"(?i)api[ _-]?(key|token)|credential|billing|quota|credit|balance", text)
     return not text.startswith("invalid ") and provider_status(text) in {400, 413, 422} and not is_of_account
 
 

@@ -105,7 +105,8 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
     )
     if stored is None:
         return False
-    wanted, found = ObjectContent.of(orjson.loads(encode_json(sent, "object"))), ObjectContent.of(stored)
+    wanted = ObjectContent.of(orjson.loads(encode_json(sent, "object")))
+    found = ObjectContent.of(stored)
     if not differences(wanted, found, {}):
         return True
     # Servers rewrite some values by their data type: uuids come back in lower case, phone numbers with more fields.
@@ -136,7 +137,9 @@ def found_object(response: Response, context: str) -> JsonObject | None:
 # that bring the replicas into agreement first.
 
 
-_FIRST_PAGE, _LARGEST_PAGE, _GROWTH = 100, 2000, 4
+_FIRST_PAGE = 100
+_LARGEST_PAGE = 2000
+_GROWTH = 4
 
 _PAGE_BYTES = 4 * 2**20
 """The target size of a page, in bytes. Its transfer takes much longer than a round trip, but needs little memory."""
@@ -157,8 +160,11 @@ class Pager:
     """
 
     def __init__(self, class_name: str, tenant: str | None, size: int | Literal["auto"], after: str = "") -> None:
-        self._grows, self.limit = size == "auto", _FIRST_PAGE if size == "auto" else size
-        self.class_name, self.tenant, self.after = class_name, tenant, after
+        self._grows = size == "auto"
+        self.limit = _FIRST_PAGE if size == "auto" else size
+        self.class_name = class_name
+        self.tenant = tenant
+        self.after = after
 
     def next_page(self, include: str | None = None) -> Flow[list[JsonObject]]:
         """Return the next page of objects, and advance the cursor. Return an empty list after the last page."""
@@ -184,7 +190,8 @@ class Pager:
             after=after, class_=self.class_name, include=include, limit=limit, tenant=self.tenant
         )
         if response.status_code != 200 and (lower := lower_limit(limit, response.text)):
-            self.limit, self._grows = lower, False
+            self.limit = lower
+            self._grows = False
             return (yield from self.page(after, include))
         if response.status_code == 404 and (yield from visible_class(self.class_name)):  # a missing tenant gets 422
             raise ClassNotLoadedError.of(self.class_name, response)
@@ -203,12 +210,15 @@ class Pager:
         Each request reads a page that starts at the next wanted uuid, so large gaps between the uuids are skipped. The
         pages grow while they contain many wanted objects, and shrink otherwise.
         """
-        wanted, position, most = set(uuids), 0, len(uuids)
+        wanted = set(uuids)
+        position = 0
+        most = len(uuids)
         objects: list[JsonObject] = []
         while position < len(uuids):
             page = yield from self.page(uuid_before(uuid_number(uuids[position])), include, most=most)
             found = [item for item in page if item["id"] in wanted]
             objects += found
             position = bisect_right(uuids, page[-1]["id"]) if page else len(uuids)
-            most = min(2 * most, self.limit) if len(found) * _REQUEST_COST > len(page) else most // 2 or 1
+            beats_single_reads = len(found) * _REQUEST_COST > len(page)
+            most = min(2 * most, self.limit) if beats_single_reads else max(most // 2, 1)
         return objects

@@ -90,13 +90,14 @@ class Patience:
         self._policy = connection.retry_policy
         self._is_in_process = connection.is_in_process
         self._deadline = -math.inf if needs_response else math.inf
-        self._waits_in_vain = 0  # the most retries that a request has used up since the last success
+        self._exhausted_retries = 0  # the highest retry limit that was reached since the last success
         self._successes = 0
         self._is_over = False
 
     def saw_response(self) -> None:
         """Record that a request succeeded. This resets the time limits, so the job may wait again."""
-        self._deadline, self._waits_in_vain = math.inf, 0
+        self._deadline = math.inf
+        self._exhausted_retries = 0
         self._successes += 1
 
     def give_up(self) -> None:
@@ -135,8 +136,8 @@ class Patience:
             except WeaviateBaseError as error:
                 waits = 1 if self._successes != successes else waits + 1
                 if waits > LONG_WAITS:
-                    self._waits_in_vain = LONG_WAITS
-                if self._is_in_process or not _may_pass(error) or self._waits_in_vain >= LONG_WAITS:
+                    self._exhausted_retries = LONG_WAITS
+                if self._is_in_process or not _may_be_node_restart(error) or self._exhausted_retries >= LONG_WAITS:
                     raise
                 if waits == 1:
                     _LOG.warning("a request of %s failed, and is tried again for a few minutes: %s", self._job, error)
@@ -161,7 +162,7 @@ class Patience:
         """
         if self._policy.settings is None or self._is_over:
             return False
-        if waits := _waits_for(error):
+        if waits := _retry_limit(error):
             return (yield from self.wait_for(waits, attempts))
         if attempts.class_name and not self._is_in_process and _is_not_found(error):
             if is_starting := (yield from _is_starting(attempts.class_name, error)):
@@ -169,10 +170,13 @@ class Patience:
             attempts.class_name = None  # the node may have just finished loading, so retry one last time
             return is_starting is not None
         attempts.outages += 1
-        outage, rounds = outage_of(error), attempts.outages - attempts.retries
-        if outage and rounds <= 0 and (wait := self._policy.wait_before(attempts.outages, outage)) is not None:
-            yield Pause(wait)
-            return True
+        outage = outage_of(error)
+        rounds = attempts.outages - attempts.retries  # the failures beyond the ordinary retries
+        if outage and rounds <= 0:
+            wait = self._policy.wait_before(attempts.outages, outage)
+            if wait is not None:
+                yield Pause(wait)
+                return True
         if rounds > _ROUNDS or not (may_be_restart(error) or isinstance(outage, Response)):
             return False
         return (yield from self._wait_until_ready(rounds, is_outage=outage is not None))
@@ -185,8 +189,8 @@ class Patience:
         """
         attempts.refusals += 1
         if attempts.refusals > waits:
-            self._waits_in_vain = max(self._waits_in_vain, waits)
-        if self._policy.settings is None or waits <= self._waits_in_vain:
+            self._exhausted_retries = max(self._exhausted_retries, waits)
+        if self._policy.settings is None or waits <= self._exhausted_retries:
             return False
         seconds = seconds_before(attempts.refusals, self._policy.settings)
         _LOG.info("a request of %s was refused for now: sending it again in %.1f s", self._job, seconds)
@@ -244,14 +248,16 @@ class Patience:
             try:
                 response = yield step
             except WeaviateConnectionError as error:
-                if not ((is_safe or not error.sent) and (yield from self.wait_after(error, attempts))):
+                may_retry = is_safe or not error.sent
+                if not may_retry or not (yield from self.wait_after(error, attempts)):
                     raise
                 continue
             if response.status_code < 400:
                 self.saw_response()
                 return response
-            refusal = unexpected_status(response, self._job)
-            if not ((is_safe or _waits_for(refusal)) and (yield from self.wait_after(refusal, attempts))):
+            rejection = unexpected_status(response, self._job)
+            may_retry = is_safe or _retry_limit(rejection) > 0
+            if not may_retry or not (yield from self.wait_after(rejection, attempts)):
                 return response
 
 
@@ -263,12 +269,12 @@ def outage_of(error: BaseException) -> Outcome | None:
     if isinstance(error, WeaviateConnectionError):
         return None if error.is_lasting else error
     response = getattr(error, "response", None)
-    return response if isinstance(response, Response) and (will_pass(response) or _waits_for(error)) else None
+    return response if isinstance(response, Response) and (will_pass(response) or _retry_limit(error)) else None
 
 
 def may_pass(error: BaseException) -> bool:
     """Return True if an error is transient, so that a job retries after it."""
-    return outage_of(error) is not None or bool(_waits_for(error))
+    return outage_of(error) is not None or bool(_retry_limit(error))
 
 
 def may_be_restart(error: WeaviateBaseError) -> bool:
@@ -280,9 +286,11 @@ def may_be_restart(error: WeaviateBaseError) -> bool:
 
 def may_be_stored(error: WeaviateBaseError) -> bool:
     """Return True if a write may have been stored in spite of this error, and False if it certainly was not."""
+    if isinstance(error, WeaviateConnectionError):
+        return error.sent
     # Status 200 proves nothing either: after a panic, servers return status 200 with an empty body.
     status = getattr(error, "status_code", 500)
-    return error.sent if isinstance(error, WeaviateConnectionError) else status == 408 or not 300 <= status < 500
+    return status == 408 or not 300 <= status < 500
 
 
 def seconds_before(number: int, retry: Retry) -> float:
@@ -290,7 +298,7 @@ def seconds_before(number: int, retry: Retry) -> float:
     return backoff(number, 2 * retry.base, 4 * retry.cap) * random.uniform(0.9, 1.0)  # noqa: S311 - spreads workers
 
 
-def _waits_for(error: BaseException) -> int:
+def _retry_limit(error: BaseException) -> int:
     """Return the maximum number of retries for an error of a provider or an unavailable node, or else 0."""
     if isinstance(error, ClassNotLoadedError):
         return LONG_WAITS
@@ -303,11 +311,13 @@ def _waits_for(error: BaseException) -> int:
     return waits_for(response.text) if isinstance(response, Response) and response.status_code >= 500 else 0
 
 
-def _may_pass(error: WeaviateBaseError) -> bool:
+def _may_be_node_restart(error: WeaviateBaseError) -> bool:
     """Return True if the restart of a node could explain an error. A starting node causes 404, 422 and 500."""
     if isinstance(error, UnexpectedStatusCodeException):
         return error.status_code not in {400, 401, 403}
-    return not error.is_lasting if isinstance(error, WeaviateConnectionError) else getattr(error, "may_pass", False)
+    if isinstance(error, WeaviateConnectionError):
+        return not error.is_lasting
+    return getattr(error, "may_pass", False)
 
 
 def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:

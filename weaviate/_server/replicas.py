@@ -105,7 +105,8 @@ def read_replicas(name: str, *, only_healthy: bool = True) -> Flow[list[Replica]
     `only_healthy=False` includes the nodes that respond but report themselves as unhealthy. A node does that for a
     while after it has lost contact with another node.
     """
-    if (nodes := (yield from read_nodes(name))) is None:
+    nodes = yield from read_nodes(name)
+    if nodes is None:
         return None
     # The request succeeds even if a node is down. That node is listed as UNAVAILABLE or TIMEOUT, without shards:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L75-L94
@@ -161,7 +162,8 @@ def check_nodes(definition: JsonObject, level: str, tenant: str | None = None) -
     `level` is QUORUM or ALL. With `tenant`, only the shard of that tenant is checked. Raise `ReplicasUnknownError` if a
     shard has too few replicas, or if the client may not read the nodes.
     """
-    name, factor = definition["class"], replication_factor(definition)
+    name = definition["class"]
+    factor = replication_factor(definition)
     needed = factor if level == "ALL" else factor // 2 + 1
     for seconds in _REPAIR_PAUSES:  # nodes create shards one after the other
         yield Pause(seconds)

@@ -48,9 +48,11 @@ def read_class(name: str) -> Flow[JsonObject]:
 
     `name` may be an alias, even an alias that only the leader of the cluster knows so far.
     """
-    return (yield from catalog.find_class(name)) or (
-        yield from catalog.read_class((yield from catalog.resolve(name)), suggest=False)
-    )
+    definition = yield from catalog.find_class(name)
+    if definition:
+        return definition
+    stored_name = yield from catalog.resolve(name)
+    return (yield from catalog.read_class(stored_name, suggest=False))
 
 
 def create_class(definition: JsonObject) -> Flow[None]:
@@ -81,9 +83,13 @@ def fitted_classes(classes: Sequence[JsonObject], say: Callable[[str, str], None
     Each adaptation is reported by calling `say(class_name, text)`. The text continues a sentence whose subject is this
     server, such as "has no more nodes, ...".
     """
-    modules, nodes = section((yield from catalog.read_meta()), "modules"), 1
-    if (factor := max(map(replication_factor, classes), default=1)) > 1:
-        nodes = len((yield from catalog.read_nodes()) or ()) or factor
+    meta = yield from catalog.read_meta()
+    modules = section(meta, "modules")
+    factor = max(map(replication_factor, classes), default=1)
+    nodes = 1
+    if factor > 1:
+        listed_nodes = yield from catalog.read_nodes()
+        nodes = len(listed_nodes) if listed_nodes else factor  # if the nodes can't be read, assume enough nodes
     for item in classes:
         for module in vectorizers(item):
             if module not in modules:
@@ -137,7 +143,8 @@ def _send_as_allowed(
 def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
     """Add the named vectors of `definition` that the class `name` does not have yet."""
     stored = yield from read_class(name)
-    wanted, existing = section(definition, "vectorConfig"), section(stored, "vectorConfig")
+    wanted = section(definition, "vectorConfig")
+    existing = section(stored, "vectorConfig")
     if wanted.keys() - existing.keys():
         # Servers reset the settings that an update leaves out, so the request has the whole stored definition.
         yield from update_class(stored | {"vectorConfig": wanted | existing})
@@ -170,7 +177,8 @@ def add_missing_properties(name: str, properties: Sequence[JsonObject]) -> Flow[
             try:
                 yield from add_properties(definition["class"], [item])
             except UnexpectedStatusCodeException:  # another program may have just added the property
-                if item["name"] not in properties_by_name((yield from catalog.find_class(name)) or {}):
+                current = yield from catalog.find_class(name)
+                if item["name"] not in properties_by_name(current or {}):
                     raise
 
 
@@ -222,7 +230,8 @@ def _ask_for_shards(name: str) -> Flow[Response]:
 
 def may_have_several_nodes() -> Flow[bool]:
     """Return False if the server is known to be a single node. Return True for a cluster, or if that is unknown."""
-    return len((yield from catalog.read_nodes()) or ()) != 1
+    nodes = yield from catalog.read_nodes()
+    return nodes is None or len(nodes) != 1
 
 
 def set_shard(name: str, shard: str, status: str) -> Flow[JsonObject]:
