@@ -47,7 +47,7 @@ _MESSAGES = {
         rf"(?:class {_NAME} )?{TENANT_NOT_FOUND}(?::? [\"'\\].*)?",
         # An update of tenants, in 1.24, in later versions, and in local mode.
         r"tenant '.*' not found",
-        r"TYPE_UPDATE_TENANT: shard not found: .*",
+        r"\w+_TENANT: shard not found: .*",
         r"tenants that do not exist: .*",
     ),
     Cause.TENANT_NOT_ACTIVE: (
