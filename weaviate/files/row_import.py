@@ -32,7 +32,8 @@ from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, det
 from weaviate.files.option_checks import check_options_apply
 from weaviate.files.plan_notes import notes_of, notes_on_index
 from weaviate.files.records import check_options, open_file
-from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
+from weaviate.files.row_reader import Destination, ReadPart, RowReader
+from weaviate.files.row_uuids import KEY_ADVICE
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
 from weaviate.files.twin_vectors import TwinVectors
@@ -173,7 +174,7 @@ class RowImport:
             if (text := str(row.get(key)).strip()) in wanted:
                 wanted.remove(text)
                 with suppress(*ROW_ERRORS):
-                    values = reader.values({name: row.get(name) for name in names})
+                    values = reader.values.read({name: row.get(name) for name in names})
                     self._first_of_repeated[values[UUID_COLUMN]] = orjson.loads(encode_json(values, "row"))
                 if not wanted:
                     return
@@ -386,17 +387,17 @@ class RowImport:
             unknown = ValueError("the class is unknown: give --class")
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
         if destination.renumbers:
-            self._renumber(read, reader.older)
-        if reader.keyless:
-            self.tally.lack_keys([read.numbers[position] for position in reader.keyless])
-            reader.keyless = []
-        needs_look_up = reader.older or self._existing or self._unchecked or self._twins.may_be_in(read)
+            self._renumber(read, reader.uuids.older)
+        if reader.uuids.keyless:
+            self.tally.lack_keys([read.numbers[position] for position in reader.uuids.keyless])
+            reader.uuids.keyless = []
+        needs_look_up = reader.uuids.older or self._existing or self._unchecked or self._twins.may_be_in(read)
         if needs_look_up or self._unresolved:
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
-            self._unresolved.append((read, reader.older))
-            reader.older = {}
-        elif reader.has_uuids:
+            self._unresolved.append((read, reader.uuids.older))
+            reader.uuids.older = {}
+        elif reader.uuids.has_key:
             self._count(read)
         else:
             self.ready.append(read)
@@ -444,7 +445,7 @@ class RowImport:
     def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
         """Count rows as failed, by class, tenant and uuid. Such a row replaces none, and is not replaced."""
         self.tally.failed += len(objects)
-        if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
+        if objects and not self.main.renumbers and (self.main.reader.uuids.has_key or self._others):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
 
 

@@ -111,7 +111,7 @@ class RowQueue:
                     is_repeated=is_repeated,
                 )
             if items and items[position].__class__ is not dict:
-                if not destination.reader.has_uuids:
+                if not destination.reader.uuids.has_key:
                     warn_of_copy(items[position], tenant)
                 mark_stored(items[position], uuid, tenant)
             encoded.append((uuid, payload, plain))

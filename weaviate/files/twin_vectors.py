@@ -54,7 +54,7 @@ class TwinVectors:
         """Yield the positions of the rows whose `vector` would replace a `default` vector computed by a vectorizer."""
         plan = read.destination.plan
         reader = read.destination.reader
-        is_implicit = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.has_uuids
+        is_implicit = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.uuids.has_key
         may_be_export = self._can_read and (self._equal or self._different < _MAX_MISMATCHES)
         if not (is_implicit and may_be_export):
             return
