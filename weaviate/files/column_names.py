@@ -20,10 +20,10 @@ if TYPE_CHECKING:
 UUID_COLUMN = "id"
 
 KEPT_ID = "sourceId"
-"""The property that keeps the column `id` if it has no uuids."""
+"""The property that stores the column `id` if its values are not uuids."""
 
 ALL_NAMED = "*"
-"""In place of the name of a vector, for the column `vectors`, whose values have vectors by their names."""
+"""The placeholder in place of a vector's name for the column `vectors`, in which each value is a dict of vectors."""
 
 UUID_NAMES = ("id", "_id")
 _VECTOR = "vector"
@@ -34,9 +34,9 @@ _RESERVED = frozenset({"id", "_id", "_additional"})
 
 
 def property_name(name: str) -> str | None:
-    """Return the name of a column as a property has it: `Show Number` becomes `showNumber`. None if it has no letters.
+    """Return the property name for a column name: `Show Number` becomes `showNumber`.
 
-    Accents are removed. Other scripts have no such form.
+    Accents are removed. Returns None if no valid name results, as for `2024`, `%` or a name in another script.
     """
     if PROPERTY_NAME.fullmatch(name):
         return name[0].lower() + name[1:]
@@ -46,25 +46,33 @@ def property_name(name: str) -> str | None:
     words = re.findall(r"\w+", plain, re.ASCII)
     if not words:
         return None
-    first = words[0].lower() if words[0].isupper() else words[0][0].lower() + words[0][1:]
-    found = first + "".join(word.capitalize() if name.isupper() else word[0].upper() + word[1:] for word in words[1:])
+    first, *later = words
+    start = first.lower() if first.isupper() else first[0].lower() + first[1:]
+    capitalized = [word.capitalize() if name.isupper() else word[0].upper() + word[1:] for word in later]
+    found = start + "".join(capitalized)
     return found if PROPERTY_NAME.fullmatch(found) else None
 
 
 def name_key(name: str) -> str:
-    """Return what two spellings of a name have in common: spaces and case don't matter."""
+    """Normalize a name for comparison, so that `Word Count` and `wordCount` are equal. Underscores still count."""
     return (property_name(name) or name).casefold()
 
 
 @dataclass(frozen=True, slots=True)
 class PropertyKey:
-    """`uuid=Ticket.number`: the key is the column that holds this property, under its `name` or its `attribute`."""
+    """A property of a typed class that the user passed as the key, as in `uuid=Ticket.number`.
+
+    `name` is the property's name on the server, and `attribute` is its name in Python. A row may use either.
+    """
 
     name: str
     attribute: str
 
     def column(self, names: Collection[str], renamed: Mapping[str, str]) -> str:
-        """Return the column that holds the property, or the name of the property if there is none."""
+        """Return the column among `names` that holds the property, or the property's name if no column does.
+
+        `renamed`: the new names of columns. A renamed column is compared by its new name.
+        """
         spellings = {name_key(self.name), name_key(self.attribute)}
         found = [name for name in names if name_key(renamed.get(name) or str(name)) in spellings]
         return found[0] if found and self.name not in found else self.name
@@ -72,12 +80,15 @@ class PropertyKey:
 
 @dataclass(frozen=True, slots=True)
 class ColumnRoles:
-    """Options of the user for the columns of a source.
+    """The user's options that name columns of a source.
 
-    `uuid`: the column with the uuids, None for `id`, or "" for none. `vectors`: the column of each vector, or None for
-    `vector` and `vectors.NAME`. `renamed`: the new names of columns. `in_python`: the properties of a typed class by
-    their names in Python. `key`: the property that the user gave in place of the column `uuid`.
-    `selected`: the option `columns`, or None. `dropped`: the columns that `rename` maps to None.
+    `uuid`: the key column. None means the default column `id`, and "" means that no column is the key.
+    `vectors`: the column of each vector, by its name. None means the default columns `vector` and `vectors.NAME`.
+    `renamed`: the property name that `rename` gives to each column.
+    `in_python`: the server's name of each property of a typed class, by its Python name.
+    `key`: the typed property that the user passed as `uuid`, if any.
+    `selected`: the option `columns`, or None for all columns.
+    `dropped`: the columns that `rename` maps to None.
     """
 
     uuid: str | None
@@ -94,7 +105,11 @@ class ColumnRoles:
         return [*key, *(self.vectors or {}).values(), *(self.selected or ()), *self.renamed, *self.dropped]
 
     def resolved(self, names: Collection[str]) -> ColumnRoles:
-        """Return the same with the names that the file has. Raises `FileError` for columns that it lacks."""
+        """Return a copy in which columns are spelled as in `names`, the columns of a file.
+
+        Raises `FileError` if `uuid`, `vector` or `rename` names a column that is missing, or if a new name is not a
+        valid property name. If `names` is empty, only the new names are checked.
+        """
         renamed = {_existing(names, old, "rename"): new for old, new in self.renamed.items()}
         for old, new in renamed.items():
             if not PROPERTY_NAME.fullmatch(new) or new in _RESERVED:
@@ -110,6 +125,10 @@ class ColumnRoles:
 
 
 def _existing(names: Collection[str], wanted: str, option: str) -> str:
+    """Return the column among `names` that `wanted` means, ignoring case and spaces, or `wanted` if `names` is empty.
+
+    Raises `FileError`, which names the `option`, unless exactly one column matches.
+    """
     if wanted in names or not names:
         return wanted
     found = [name for name in names if name_key(name) == name_key(wanted)]
@@ -119,9 +138,11 @@ def _existing(names: Collection[str], wanted: str, option: str) -> str:
 
 
 class ColumnNames:
-    """Maps names of columns to the uuid, a vector, or a property.
+    """Maps the names of columns to the uuid, a vector, or a property.
 
-    In files, `ID` and `Vector` count like `id` and `vector`. Programs have always stored them as properties.
+    In files, `ID` and `Vector` are treated like `id` and `vector`. In dicts and dataframes they are properties, as in
+    all released versions.
+    `properties`: the definitions of the class's properties, by name.
     `nested`: the columns that were moved out of nested values. Their names are paths.
     """
 
@@ -144,34 +165,36 @@ class ColumnNames:
             for spelling in (name, roles.in_python.get(name, name))
         }
         names = [name for name in names if name not in self._roles.dropped]
-        self._names, self._is_file = frozenset(names), is_file
+        self._names = frozenset(names)
+        self._is_file = is_file
         self.properties = properties
         self._known = {name_key(name): name for name in reversed(list(properties))}
         candidates = [*UUID_NAMES, *(name for name in names if self._is_called(name, UUID_NAMES)), f"{ABOUT}.id"]
         self._id = next((name for name in candidates if name in names), None)
         self.uuid = self._id if self._roles.uuid is None else self._roles.uuid or None
+        """The key column, or None if no column is the key."""
 
     def _is_called(self, name: str, wanted: Collection[str]) -> bool:
-        """Return True if a column has one of these names, and is no property that exists."""
+        """Return True if a column has one of the `wanted` names, and the class has no property with its name."""
         spelling = name.strip().lower() if self._is_file else name
         return spelling in wanted and property_name(name) not in self.properties
 
     def may_be_uuid(self, name: str) -> bool:
-        """Return True for columns with keys, whose values stay as they are written."""
+        """Return True for the key column, and for a column called `id` or `_id` even if another column is the key."""
         return name == self.uuid or self._is_called(name, UUID_NAMES)
 
     def is_spare_id(self, name: str) -> bool:
-        """Return True for a column `id` that is not the key, and goes to `sourceId` though the user did not say so."""
+        """Return True for a column `id` or `_id` that is not the key and not renamed, so its property is `sourceId`."""
         is_id = name != self.uuid and name.strip().lower() in UUID_NAMES
         return is_id and not self.is_renamed(name) and self.property_of(name) == KEPT_ID
 
     def named_columns(self) -> list[tuple[str, str]]:
-        """Return the columns that the user has named, each after its argument."""
+        """Return the columns that `vector` and `uuid` name, as pairs such as `("uuid", "isbn")`."""
         vectors = [("vector", column) for column in (self._roles.vectors or {}).values()]
         return [*vectors, ("uuid", self._roles.uuid)] if self._roles.uuid else vectors
 
     def vectors_of(self, name: str) -> list[str]:
-        """Return the names of the vectors that a column holds. The one without a name is ""."""
+        """Return the names of the vectors that a column holds, or an empty list. The unnamed vector is ""."""
         if self._roles.vectors is not None:
             return [vector for vector, column in self._roles.vectors.items() if column == name]
         plain = name.removeprefix(f"{ABOUT}.")
@@ -180,9 +203,9 @@ class ColumnNames:
         if plain.startswith(NAMED_VECTOR) and plain != NAMED_VECTOR:
             return [plain.removeprefix(NAMED_VECTOR)]
         if _VECTOR in self._names and _VECTOR not in self.properties:
-            return [""] * (name == _VECTOR)
+            return [""] if name == _VECTOR else []
         is_vector = _VECTOR not in self.properties and self._is_called(name, [_VECTOR])
-        return [""] * (is_vector or name == f"{ABOUT}.{_VECTOR}")
+        return [""] if is_vector or name == f"{ABOUT}.{_VECTOR}" else []
 
     def is_renamed(self, name: str) -> bool:
         return name in self._roles.renamed
@@ -200,11 +223,14 @@ class ColumnNames:
         return name_key(name) not in self._selected_keys
 
     def is_free(self, name: str) -> bool:
-        """Return True for a column that is not the key, not renamed, and no property of the class."""
+        """Return True for a column that is not the key, is not renamed, and matches no property of the class."""
         return name != self.uuid and not self.is_renamed(name) and self.property_of(name) not in self.properties
 
     def property_of(self, name: str) -> str | None:
-        """Return the property that holds a column, or None if no property can have such a name."""
+        """Return the name of the property for a column, or None if its name gives no valid property name.
+
+        An existing property matches regardless of case and spaces. The property of `id` and `_id` is `sourceId`.
+        """
         if name in self._roles.renamed:
             return self._roles.renamed[name]
         if name in self._nested:
@@ -217,26 +243,30 @@ class ColumnNames:
         return None if found in _RESERVED else found
 
     def resembling(self, name: str) -> str | None:
-        """Return the property of the class that a new one may stand for, such as wordCount for word_count."""
+        """Return the existing property that a new name may be a misspelling of, such as wordCount for word_count.
+
+        Returns None if no property has a similar name.
+        """
         plain = {known.replace("_", "").casefold(): known for known in self.properties}
         close = get_close_matches(name.replace("_", "").casefold(), plain, 1, 0.8)
         return plain[close[0]] if close and plain[close[0]] != name else None
 
 
 def is_unnamed(name: str) -> bool:
-    """Return True for columns without a name."""
+    """Return True for the placeholder of a column without a name: `column 3`, or `Unnamed: 2` from pandas."""
     return bool(_UNNAMED.fullmatch(name))
 
 
 def is_pandas_index(name: str) -> bool:
-    """Return True for the names that pandas gives to an index without one. It is one if it has whole numbers."""
+    """Return True for a name under which an unnamed index of pandas can appear in a file, such as `Unnamed: 0`."""
     return bool(_PANDAS_INDEX.fullmatch(name))
 
 
 def check_names(targets: Mapping[str, str | None], *, is_table: bool) -> None:
-    """Raise `FileError` for columns that can't be properties.
+    """Raise `FileError` for a column without a valid property name, or for two columns with the same property.
 
-    `targets`: the property of each column. `is_table`: all of them are in each row.
+    `targets`: the property of each column, or None if it has no valid name.
+    `is_table`: True if every row has all columns. Only then are two columns with the same property an error.
     """
     bad = [name for name, target in targets.items() if target is None][:_SHOWN_NAMES]
     if bad and is_table and any(name[:1].isdigit() for name in bad):
@@ -265,7 +295,11 @@ def check_names(targets: Mapping[str, str | None], *, is_table: bool) -> None:
 
 
 def renaming_notes(targets: Mapping[str, str | None]) -> list[Note]:
-    """Return a note on the columns whose property has a name that users don't expect, such as dESCRIPTION."""
+    """Return a note that lists the columns whose property name may surprise the user, or an empty list.
+
+    `Title` as `title` is not listed. `Word Count` as `wordCount` is, and so is `DESCRIPTION` as `dESCRIPTION`.
+    `targets`: the property of each column.
+    """
     changed = [
         f"{name!r} as {target}"
         for name, target in targets.items()

@@ -1,4 +1,4 @@
-"""Decides what happens with each column of a source."""
+"""The arguments of an import, and the plan that maps each column of its source to a property, uuid or vector."""
 
 from __future__ import annotations
 
@@ -41,16 +41,23 @@ if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
 
 ASSIGNED = f"{ABOUT}.{ASSIGNED_ID}"
+"""The column in a file of failed rows that holds the uuid which the first import gave to a row."""
 
 MIXED = "Strings and other values, imported as text."
-"""The description of such a property. Only for these, a program's number among strings is no mistake."""
+"""The description of a text property that an import created for a column of mixed types.
+
+Later imports convert numbers from dicts and dataframes to strings only for a property with this description.
+"""
 
 _MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
 
 
 @dataclass(frozen=True, slots=True)
 class ImportRequest:
-    """The arguments of an import. `class_name` is empty if the rows have to name their classes."""
+    """The arguments of an import, or of an update from rows.
+
+    `class_name` is empty if each row has to name its class, as the rows in a file of failed objects do.
+    """
 
     class_name: str
     uuid: UuidSource | PropertyKey = None
@@ -60,15 +67,15 @@ class ImportRequest:
     given_class: ClassName | None = None
     """The class as the user gave it. A typed class knows the properties for the fields of pydantic models."""
     is_tenant_implied: bool = False
-    """True if the tenant is the client's, which refuses objects of other tenants."""
+    """True if the call names no tenant and uses the client's. Objects that were read from another tenant then fail."""
     if_exists: IfExists = "replace"
     patches: bool = False
     """True for the rows of an update."""
     creates: bool = True
-    """False for those of an update without `upsert`."""
+    """False for an update without `upsert`, which creates no objects."""
 
     row_names: RowNames | None = None
-    """For a typed class, what maps and checks the names of rows."""
+    """Maps the keys of rows to the properties of a typed class, and checks them. None without a typed class."""
     is_strict: bool = False
     """True with `validation="schema"`."""
 
@@ -84,16 +91,19 @@ class ImportRequest:
 
     @property
     def defers_vectors(self) -> bool:
-        """True if the user's function computes a vector only when its row is known to be new."""
+        """True if the user's `vector` function is called only after a look-up has shown that the row is new."""
         return self.if_exists == "skip" and callable(self.vector)
 
     @property
     def has_functions(self) -> bool:
-        """True if functions of the user compute uuids or vectors."""
+        """True if the user passed a function as `uuid` or as `vector`."""
         return callable(self.uuid) or callable(self.vector)
 
     def finds_by_key(self, typed: Any) -> bool:
-        """Return True if an update takes the uuid of a typed object from the key. One that was read has its own."""
+        """Return True if an update finds a typed object by the key that `uuid=` names, and not by its own uuid.
+
+        An object that was read from the server is always found by its own uuid.
+        """
         from weaviate.classes.record import given_uuid, knows_uuid
 
         if self.uuid in (None, UUID_COLUMN, CONTENT) or callable(self.uuid):
@@ -101,33 +111,57 @@ class ImportRequest:
         return not knows_uuid(typed) or given_uuid(typed) is not None
 
     def compute(self, item: Any) -> tuple[Any, Any]:
-        """Return the uuid and the vector from the user's functions. An error that fails the row is its uuid."""
+        """Call the user's `uuid` and `vector` functions for a row, and return both results.
+
+        A result is None if there is no such function, or if the vector is computed later. If a function raises an
+        error that fails only this row, the exception is returned in place of the uuid.
+        """
         try:
             vector = self.vector(item) if callable(self.vector) and self.if_exists != "skip" else None
             uuid = self.uuid(item) if callable(self.uuid) else None
             is_ready = uuid is None or (uuid.__class__ is str and CANONICAL_UUID.fullmatch(uuid))
-            return uuid if is_ready else get_valid_uuid(cast("str", uuid)), vector
+            if not is_ready:
+                uuid = get_valid_uuid(cast("str", uuid))
         except ROW_ERRORS as error:
             return error, None
+        return uuid, vector
 
     @property
     def roles(self) -> ColumnRoles:
-        """The columns that the user has named."""
-        uuid, vector = self.uuid, self.vector
-        key = uuid if isinstance(uuid, PropertyKey) else None
-        column = uuid.name if isinstance(uuid, PropertyKey) else "" if uuid == CONTENT or callable(uuid) else uuid
-        vectors = dict[str, str]() if callable(vector) else {"": vector} if isinstance(vector, str) else vector
+        """The options `uuid`, `vector`, `columns` and `rename`, in one normalized form."""
+        key = self.uuid if isinstance(self.uuid, PropertyKey) else None
         in_python = self.row_names.in_python if self.row_names else {}
         rename = self.options.get("rename") or {}
         renamed = {old: new for old, new in rename.items() if new is not None}
         dropped = [old for old, new in rename.items() if new is None]
         columns = self.options.get("columns")
         selected = [] if columns is None else list(columns)
-        return ColumnRoles(column, vectors, renamed, in_python, key, selected or None, dropped)
+        return ColumnRoles(
+            self._key_column(), self._vector_columns(), renamed, in_python, key, selected or None, dropped
+        )
+
+    def _key_column(self) -> str | None:
+        """Return the column that `uuid` names, "" if uuids come from no column, or None for the default column."""
+        if isinstance(self.uuid, PropertyKey):
+            return self.uuid.name
+        if self.uuid == CONTENT or callable(self.uuid):
+            return ""
+        return self.uuid
+
+    def _vector_columns(self) -> Mapping[str, str] | None:
+        """Return the columns that `vector` names, by vector name, or None for the default columns."""
+        if callable(self.vector):
+            return {}
+        if isinstance(self.vector, str):
+            return {"": self.vector}
+        return self.vector
 
 
 def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:
-    """Return the argument `uuid` of an import or update. A property has to be one of the class."""
+    """Normalize the argument `uuid`: a typed property such as `Article.isbn` becomes a `PropertyKey`.
+
+    Other values are returned unchanged. Raises if the property does not belong to the class.
+    """
     if uuid is None or isinstance(uuid, str) or not hasattr(type(uuid), "path"):
         return cast("UuidSource", uuid)
     from weaviate.classes.row_names import key_property
@@ -137,10 +171,12 @@ def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:
 
 
 class Target(NamedTuple):
-    """The place for the values of a column: a property, `id`, or `vectors.` and the name of a vector.
+    """The place where the values of a column are stored: a property, the uuid, or a vector.
 
-    `name`: None if no property can have the column's name. `data_type`: None if the values don't tell it.
-    `definition`: that of the property, as it is or will be.
+    `name`: the name of the property, `id` for the uuid, or `vectors.` followed by the name of the vector. It is None
+    if the column's name can't be turned into a valid property name.
+    `data_type`: None if neither the class nor the values determine it.
+    `definition`: the definition of the property, which either exists or is inferred from the values.
     """
 
     name: str | None
@@ -149,48 +185,62 @@ class Target(NamedTuple):
 
 
 class ImportPlan:
-    """The targets of each column, for one class and tenant. Show rows to `column`, then call `decide`."""
+    """Decides where the values of each column are stored, for one class and tenant.
+
+    First the values are surveyed, by `survey` or by adding them to `column(name)`. Then `decide` fills `targets`.
+    Both steps are repeated when a generator brings new columns.
+    """
 
     def __init__(self, source: Source, request: ImportRequest, found: ClassLookUp) -> None:
-        self.source, self.request = source, request
+        self.source = source
+        self.request = request
         self.columns: dict[str, ColumnSurvey] = {}
         self.targets: dict[str, list[Target]] = {}
         self.strings: dict[str, CellSurvey] = {}
-        """The columns whose strings are read by their types: all of CSV and Excel, and elsewhere those of numbers."""
+        """The columns whose strings are parsed: all in CSV and Excel files, elsewhere those of number properties."""
         self.decimals = DecimalMarks(source, request.options.get("decimal"), is_update=request.patches)
         self.refused_index: set[str] = set()
-        """Levels of an index that the class can't take."""
+        """The levels of a dataframe's index that are left out, because they can't be stored in the class."""
         self.inferred: set[str] = set()
         """The properties whose data types come from the rows, and not from the user."""
-        self.derives_uuids = self.drops_database_null = False
+        self.derives_uuids = False
+        """True if the key column has other values than uuids, so that uuids are derived from them."""
+        self.drops_database_null = False
+        r"""True if the cell \N means null also in text columns."""
         self.merges_rows = False
-        """True if rows with the same `id` are one object, because the class has them so."""
+        """True if rows with the same `id` are one object, because version 0.3.0 stored them in the class that way."""
         self.is_hidden = found.definition is None and found.may_exist
         """True if the class may exist though the client can't read it."""
         self.creates_class = not found.may_exist
-        """True if the class was not found before the first row. Updates always look for it."""
+        """True if the class was not found before the first row. An import may skip that look-up, an update never."""
         is_checked = request.is_strict or request.row_names is not None
         self.is_closed = request.patches and is_checked and found.definition is not None
-        """True for an update that refuses the properties that the class lacks."""
+        """True for an update in which a row fails if it has a property that the class lacks."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
+        """True if the data types of new properties are detected from the cells of a CSV or Excel file."""
         if source.has_cells:  # cells have no nested values, and their source applies `null`
             self.edits = RowEdits(())
         else:
             self.edits = RowEdits(request.roles.all_columns(), request.options.get("null"), source.names)
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
+        """The class definitions from an export or from `schema=`, adapted to this import. Its own class is first."""
         self.use_class(found.definition)
         for name in self._names():
             self.column(name)
 
     def use_class(self, definition: JsonObject | None) -> None:
-        """Take the class as the server has it. The definition of an export stands in for what that lacks."""
+        """Plan with this definition of the class from the server, which is None if it is missing or unknown.
+
+        Properties that the server's class lacks are taken from the definition that came with an export.
+        """
         self.definition = definition
         self.properties = properties_by_name(self.classes[0] if self.classes else {})
         self.properties |= properties_by_name(definition or {})
         self.names = self._column_names()
 
     def _names(self) -> Collection[str]:
+        """Return the names of the columns seen so far, or before the survey those that the source declares."""
         names = list[object](self.columns)
         if not names and self.source.names:
             names = [*self.source.names, *self.edits.paths]
@@ -200,10 +250,11 @@ class ImportPlan:
         names = [name for name in self._names() if name not in self.refused_index]
         roles = self.request.roles
         if names:  # a column is not in the rows any more if all of its nested values have moved
-            names += [name for name in roles.all_columns() if name not in names and self._has_lost_values(name)]
+            names += [name for name in roles.all_columns() if name not in names and self._has_moved_values(name)]
         return ColumnNames(names, self.properties, roles, self.edits.found_paths, is_file=self.source.is_file)
 
-    def _has_lost_values(self, name: str) -> bool:
+    def _has_moved_values(self, name: str) -> bool:
+        """Return True if a path has moved a nested value out of this column."""
         return any(path.startswith(f"{name}.") for path in self.edits.found_paths)
 
     def survey(self) -> None:
@@ -212,7 +263,10 @@ class ImportPlan:
         self.source.survey(self.edits.table_surveys(self.column) if self.source.names else self.column)
 
     def column(self, name: str) -> ColumnSurvey:
-        """Return the survey of a column. It looks only for what the class does not tell."""
+        """Return the survey of a column, and create it on first use.
+
+        The survey collects only the facts that the class definition does not give, such as a new property's type.
+        """
         if name not in self.columns:
             known = self.properties.get(self.names.property_of(name) or "")
             data_type: str | None = known["dataType"][0] if known else None
@@ -240,12 +294,12 @@ class ImportPlan:
         return self.columns[name]
 
     def _may_have_merged_rows(self) -> bool:
-        """Return True if version 0.3.0 may have imported this source, with one object for each `id`."""
+        """Return True if version 0.3.0 may have imported this source. It stored rows with equal `id` as one object."""
         is_table = self.source.is_file or bool(self.source.names) or self.request.patches
         return is_table and not self.source.is_cut and self.definition is not None and self.request.uuid is None
 
     def decide(self) -> None:
-        """Find the targets of all columns that were surveyed. Raises `FileError` if a file is unclear."""
+        """Choose the targets of all surveyed columns. Raises `FileError` if the source or an option is ambiguous."""
         self.refused_index |= {name for name in self.source.index if not self._index_fits(name)}
         self.names = self._column_names()
         key = self.columns.get(self.names.uuid or "")
@@ -257,6 +311,7 @@ class ImportPlan:
         self.targets = {name: self._find_targets(name) for name in self.columns}
 
     def _strings_of(self, name: str) -> CellSurvey | None:
+        """Return the survey of a column's strings if they may be parsed as other types, and otherwise None."""
         column = self.columns[name]
         if self.names.is_excluded(name):
             return None
@@ -267,7 +322,10 @@ class ImportPlan:
         return column.strings if is_number and target not in self.inferred else None
 
     def check(self) -> None:
-        """Raise `FileError` for columns that would fail every row."""
+        """Raise `FileError` if a column has no valid property name, or if two columns have the same property.
+
+        Rows of JSON files and dicts may have different keys, so most conflicts there only fail single rows.
+        """
         kept = {name: target.name for name, target in self.property_targets().items()}
         if self.source.is_file:
             self._check_unnamed()
@@ -278,41 +336,56 @@ class ImportPlan:
         check_names({name: target for name, target in kept.items() if target in of_paths}, is_table=True)
 
     def property_targets(self) -> dict[str, Target]:
-        """Return the property of each column that has one."""
-        pairs = ((name, target) for name, targets in self.targets.items() for target in targets)
-        return {name: to for name, to in pairs if to.name not in {UUID_COLUMN, ASSIGNED} and to.data_type != VECTOR}
+        """Return the target of each column that is stored as a property, by the name of the column."""
+        return {
+            name: target
+            for name, targets in self.targets.items()
+            for target in targets
+            if target.name not in {UUID_COLUMN, ASSIGNED} and target.data_type != VECTOR
+        }
 
     def vector_columns(self) -> dict[str, str]:
-        """Return the column of each vector."""
-        pairs = ((name, target) for name, targets in self.targets.items() for target in targets)
-        return {(to.name or "").removeprefix(NAMED_VECTOR): name for name, to in pairs if to.data_type == VECTOR}
+        """Return the column of each vector, by the name of the vector. The unnamed vector has the name ""."""
+        return {
+            (target.name or "").removeprefix(NAMED_VECTOR): name
+            for name, targets in self.targets.items()
+            for target in targets
+            if target.data_type == VECTOR
+        }
 
     def new_properties(self) -> dict[str, Target]:
-        """Return the columns whose property the class lacks."""
+        """Return the targets of the columns whose property the server's class lacks, by the name of the column."""
         existing = properties_by_name(self.definition or {})
         return {name: to for name, to in self.property_targets().items() if to.name and to.name not in existing}
 
     def fitted(self, values: JsonObject) -> JsonObject:
-        """Return properties with the names of a typed class, and report those that it lacks."""
+        """Return `values` with the Python names of a typed class replaced by the server's names.
+
+        Names that the typed class lacks cause a warning or a `ValueError`. Without a typed class, nothing changes.
+        """
         names = self.request.row_names
-        return values if names is None else names.fit(values, None if self.is_hidden else self.definition or {})
+        if names is None:
+            return values
+        definition = None if self.is_hidden else self.definition or {}
+        return names.fit(values, definition)
 
     def refuse_old_names(self) -> None:
-        """Raise `ValueError` for a property that the server has and a `--strict` module lacks."""
+        """Raise `ValueError` if a column's property exists on the server but not in the `--strict` typed class."""
         if getattr(self.request.given_class, "__strict__", False):
-            new, targets = self.new_properties(), self.property_targets().items()
+            new = self.new_properties()
+            targets = self.property_targets().items()
             self.fitted({to.name: self.columns[name].first for name, to in targets if to.name and name not in new})
 
     def needs_definition(self, name: str) -> bool:
-        """Return True if the property of a column can't be left to auto-schema."""
+        """Return True if the import has to create the property of a column itself, and not rely on auto-schema."""
         values = self.columns[name].values
         if self.detects or self.classes or (name in self.source.index and self.definition is not None):
             return True
-        # Imports at the same time see different rows, and each has to learn which type the server got.
+        # Concurrent Ray tasks see different rows. Each task creates the property, and then reads which type it got.
         return values is not None and (values.misleads or self.source.share_inferred is not None)
 
     def fix_types(self) -> None:
-        """Keep the data types of new properties, whatever later rows have."""
+        """Record the new properties as `inferred`, and freeze their data types so that later rows can't change them."""
         for name, target in self.new_properties().items():
             if target.name and target.name not in self.properties:
                 self.inferred.add(target.name)
@@ -322,7 +395,12 @@ class ImportPlan:
             self.inferred = self.source.share_inferred(self.inferred)
 
     def _find_targets(self, name: str) -> list[Target]:
-        column, names = self.columns[name], self.names
+        """Return the places where a column is stored. The list is empty if the column is left out.
+
+        A key column can have two targets: the uuid and a property.
+        """
+        column = self.columns[name]
+        names = self.names
         vectors = names.vectors_of(name)
         if vectors and (self.request.vector is not None or is_vector(column.first)):
             return [Target(NAMED_VECTOR + vector, VECTOR) for vector in vectors]
@@ -345,7 +423,11 @@ class ImportPlan:
         return found
 
     def _has_named_vectors(self, name: str) -> bool:
-        """Return True for a column `vectors` as in whole objects. Other imports have always stored it as a property."""
+        """Return True if this is a column `vectors` with named vectors, such as `{"title": [0.1, 0.9]}`.
+
+        That applies only to updates and to classes with named vectors. Otherwise the column is a property, as in all
+        released versions.
+        """
         is_meant = self.request.patches or bool((self.definition or {}).get("vectorConfig"))
         if not (is_meant and name == "vectors" and self.request.vector is None and self.names.is_free(name)):
             return False
@@ -360,7 +442,11 @@ class ImportPlan:
         return self.names.is_excluded(name) and not self.names.is_dropped(name) and not is_used
 
     def is_twin(self, name: str) -> bool:
-        """Return True for a column in which an export has the vector `default`, if the user takes another one."""
+        """Return True for a duplicate of the vector `default` that is not used as a vector, and so is left out.
+
+        An export has that vector twice, in the columns `vector` and `vectors.default`. If the option `vector` names
+        another column, the duplicate must not become a property.
+        """
         named = NAMED_VECTOR + DEFAULT_VECTOR
         if name not in {"vector", named} or self.names.vectors_of(name) or not self.names.is_free(name):
             return False
@@ -370,8 +456,13 @@ class ImportPlan:
         return (named in self.columns or has_only_default_vector(definition)) and is_vector(self.columns[name].first)
 
     def _is_unused_key(self, name: str) -> bool:
-        """Return True for a key that an update stores nowhere. An `id` that `sourceId` can't take fails no row."""
-        column, target = self.columns[name], self.names.property_of(name)
+        """Return True if an update must not store this key or `id` column as a property.
+
+        An update adds a property for a key only in an upsert, and adds `sourceId` only if it creates the class.
+        An `id` that is not the key is also left out where `sourceId` can't hold it, so that its row does not fail.
+        """
+        column = self.columns[name]
+        target = self.names.property_of(name)
         known = self.properties.get(target or "")
         if column.is_key and known is None:
             is_unasked = target == KEPT_ID and not self.names.is_renamed(name)
@@ -384,12 +475,17 @@ class ImportPlan:
         return not self.request.creates or KEPT_ID in self.columns or is_misfit or is_unwanted
 
     def _holds_uuids(self, name: str) -> bool:
-        """Return True if the class has a property for the column with the uuids. `sourceId` is for other keys."""
+        """Return True if the class has a text property for this column of uuids, so that the column is stored too.
+
+        Returns False for `id` and `_id`, because their property `sourceId` is only for keys that are not uuids.
+        """
         known = self.properties.get(self.names.property_of(name) or "")
         return known is not None and known["dataType"][0] in TEXT_TYPES and name.strip().lower() not in UUID_NAMES
 
     def _property(self, name: str) -> Target:
-        target, column = self.names.property_of(name), self.columns[name]
+        """Return the target for storing a column as a property, with the class's definition or an inferred one."""
+        target = self.names.property_of(name)
+        column = self.columns[name]
         definition = self.properties.get(target or "")
         if definition is None:
             definition = column.values.definition() if column.values else None
@@ -398,15 +494,19 @@ class ImportPlan:
             if column.cells and self.detects:
                 detected = column.cells.data_type(self.decimals.of(name))
                 if detected.endswith("[]") and not (self.request.options.get("detect_types") or self._is_export()):
-                    detected = "text"  # Excel has no lists, so an export writes them as JSON
-                is_instants = detected == "text" and definition == {"dataType": ["date"]}
-                definition = definition if is_instants else {"dataType": [detected]}
+                    detected = "text"  # a JSON cell of Excel is a list only in an export, or with `detect_types`
+                has_timestamps = detected == "text" and definition == {"dataType": ["date"]}
+                if not has_timestamps:
+                    definition = {"dataType": [detected]}
         if definition is None:
             return Target(target, "text" if self.source.has_cells else None)
         return Target(target, definition["dataType"][0], {"name": target, **definition})
 
     def is_left_out(self, name: str) -> bool:
-        """Return True for columns without a name that are empty, and for the index that pandas makes up."""
+        """Return True for an empty column without a name, and for the row numbers that pandas writes as its index.
+
+        Returns False if the user renames the column, or if the class has a property with its name.
+        """
         if self.names.is_renamed(name) or name in self.properties or not (is_unnamed(name) or is_pandas_index(name)):
             return False
         column = self.columns[name]
@@ -414,8 +514,9 @@ class ImportPlan:
         return column.first is None or (is_pandas_index(name) and is_counted)
 
     def _index_fits(self, name: str) -> bool:
-        """Return True if a level of an index makes no row fail."""
-        target, values = self.names.property_of(name), self.columns[name].values
+        """Return True if a level of a dataframe's index can be stored as a property without making a row fail."""
+        target = self.names.property_of(name)
+        values = self.columns[name].values
         others = {self.names.property_of(other) for other in self._names() if other != name}
         if name == self.request.roles.uuid or values is None:
             return True
@@ -426,13 +527,15 @@ class ImportPlan:
         return known is None or known["dataType"] in (["text"], found) or self.columns[name].test is not None
 
     def _check_unnamed(self) -> None:
+        """Raise `FileError` if a CSV or Excel column has values but no name in the header."""
         unnamed = [
             name
             for name in self.property_targets()
             if is_unnamed(name) and self.columns[name].cells and not self.names.is_renamed(name)
         ]
         if unnamed:
-            name, column = unnamed[0], self.columns[unnamed[0]]
+            name = unnamed[0]
+            column = self.columns[name]
             line = column.first_line
             text = f"{name} has no name in the header, but {column.first!r} in line {line}"
             if len(unnamed) > 1:
@@ -441,7 +544,10 @@ class ImportPlan:
             raise FileError(f"{text}. Name the column", "rename", {name: "name"})
 
     def _has_database_nulls(self, cells: Collection[CellSurvey]) -> bool:
-        r"""Return True if \N is no value also for texts, as in dumps of databases. In exports it is a string."""
+        r"""Return True if the cell \N means null also in text columns, as it does in database dumps.
+
+        In a file that looks like an export of this client, \N is a string, unless a column of another type has it too.
+        """
         if not (cells and self.source.has_cells) or self.source.is_sheet or self.request.options.get("null") == "":
             return False
         if not self._is_export():
@@ -450,15 +556,19 @@ class ImportPlan:
         return any(self._property(name).data_type not in TEXT_TYPES for name in with_nulls)
 
     def _is_export(self) -> bool:
+        """Return True if a CSV or Excel file looks like an export of this client, with uuids in a first column `id`."""
         source = self.source
         return source.is_like_export and source.names[0] == UUID_COLUMN and is_uuid(self.columns[UUID_COLUMN].first)
 
     def described(self) -> list[str]:
-        """Return one line for each column: where it goes, and the data type."""
-        return [f"{name} -> {', '.join(map(_place, targets)) or 'left out'}" for name, targets in self.targets.items()]
+        """Return one line of text for each column, such as `Word Count -> wordCount (int)`, for a dry run."""
+        return [
+            f"{name} -> {', '.join(map(_describe_target, targets)) or 'left out'}"
+            for name, targets in self.targets.items()
+        ]
 
 
-def _place(target: Target) -> str:
+def _describe_target(target: Target) -> str:
     name = target.name or ""
     place = f"vector {name.removeprefix(NAMED_VECTOR)}".strip() if target.data_type == VECTOR else name
     return f"{place} ({target.data_type or 'as in the file'})"
@@ -469,7 +579,7 @@ def _is_whole(value: Any) -> bool:
 
 
 def is_named_vectors(value: Any) -> bool:
-    """Return True for vectors by their names, also as JSON."""
+    """Return True if a value is a dict of vectors by their names, or a JSON string of such a dict."""
     try:
         return is_vector(named_vectors(value))
     except ValueError:
@@ -477,7 +587,10 @@ def is_named_vectors(value: Any) -> bool:
 
 
 def is_vector(value: Any) -> bool:
-    """Return True if the first value of a column called `vector` is one. It can also be a property."""
+    """Return True if a value looks like a vector, a dict of vectors, or a missing vector such as None or NaN.
+
+    The first value of a column called `vector` decides in this way whether the column is a vector or a property.
+    """
     if isinstance(value, str):
         return value.lstrip().startswith("[") or value in {DATABASE_NULL, "NULL", "NaN", "nan"}
     if isinstance(value, float):

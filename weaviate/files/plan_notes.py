@@ -1,4 +1,4 @@
-"""What the user must know about the plan of an import or an update."""
+"""Builds the notes that tell the user about the decisions of an import or update, and the options that change them."""
 
 from __future__ import annotations
 
@@ -18,19 +18,45 @@ if TYPE_CHECKING:
 
 
 def notes_of(plan: ImportPlan) -> list[Note]:
-    """Return what the user must know before the first row is stored."""
+    """Return the notes on a plan that are logged before the first row is stored, such as renamed columns."""
     kept = plan.property_targets()
     key = plan.names.uuid or ""
-    is_expected = bool(plan.request.uuid) and key in kept and kept[key].name != KEPT_ID  # the user asked for it
-    others = {name: target.name for name, target in kept.items() if name != key or is_expected}
-    others = omit(others, *plan.request.roles.in_python, *plan.edits.found_paths)
-    notes = [*plan.source.notes, *renaming_notes(others), *notes_on_index(plan)]
-    if plan.derives_uuids and key in kept and not is_expected:
-        text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
-        if plan.request.uuid or plan.merges_rows:
-            notes.append(Note(f"{text}. Rows with the same {key} are one object"))
-        else:
-            notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
+    # A key that the user has named, and that is stored under its own name, is no surprise.
+    is_key_expected = bool(plan.request.uuid) and key in kept and kept[key].name != KEPT_ID
+    properties = {name: target.name for name, target in kept.items() if name != key or is_key_expected}
+    properties = omit(properties, *plan.request.roles.in_python, *plan.edits.found_paths)
+
+    notes = [*plan.source.notes, *renaming_notes(properties), *notes_on_index(plan)]
+    if plan.derives_uuids and key in kept and not is_key_expected:
+        notes.append(_note_on_derived_uuids(plan, key, kept[key]))
+    notes += _notes_on_left_out_columns(plan)
+    notes += plan.decimals.notes.values()
+    hashes = [name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes]
+    notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
+
+    new = plan.new_properties()
+    has_vectors = plan.request.vector is not None or bool(plan.vector_columns())
+    for name, target in new.items():
+        if note := _note_on_new_property(plan, name, target, has_vectors=has_vectors):
+            notes.append(note)
+    notes += _notes_on_nulls(plan, kept)
+    reports_new_properties = not plan.is_closed if plan.request.patches else plan.source.is_file
+    if reports_new_properties:
+        notes += _notes_on_types(plan, new)
+    return notes
+
+
+def _note_on_derived_uuids(plan: ImportPlan, key: str, target: Target) -> Note:
+    """Return the note that uuids are derived from the column `key`, and what happens to rows with the same key."""
+    text = f"{key} has no uuids: they are derived from its values, which are stored as {target.name}"
+    if plan.request.uuid or plan.merges_rows:
+        return Note(f"{text}. Rows with the same {key} are one object")
+    return Note(f"{text}. To make rows with the same {key} one object", "uuid", key)
+
+
+def _notes_on_left_out_columns(plan: ImportPlan) -> list[Note]:
+    """Return notes on columns that are left out unasked: row numbers of pandas, and an export's duplicate vector."""
+    notes: list[Note] = []
     for name, column in plan.columns.items():
         if plan.names.is_excluded(name):
             continue
@@ -40,23 +66,21 @@ def notes_of(plan: ImportPlan) -> list[Note]:
         elif plan.is_twin(name) and NAMED_VECTOR + DEFAULT_VECTOR not in plan.columns:
             text = f"{name} is left out, because exports have the vector {DEFAULT_VECTOR} there. To keep it"
             notes.append(Note(text, "rename", {name: "name"}))
-    notes += plan.decimals.notes.values()
-    hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes)
-    notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
-    new = plan.new_properties()
-    has_vectors = plan.request.vector is not None or bool(plan.vector_columns())
-    notes += filter(None, (_note_on_new(plan, name, target, has_vectors=has_vectors) for name, target in new.items()))
-    tells_types = not plan.is_closed if plan.request.patches else plan.source.is_file
-    return notes + _notes_on_nulls(plan, kept) + (_notes_on_types(plan, new) if tells_types else [])
+    return notes
 
 
 def notes_on_index(plan: ImportPlan) -> list[Note]:
-    """Return a note for each level of an index that is left out."""
+    """Return a note for each level of a dataframe's index that is left out because the class can't store it."""
     names = sorted(plan.refused_index)
     return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
 
 
-def _note_on_new(plan: ImportPlan, name: str, target: Target, *, has_vectors: bool) -> Note | None:
+def _note_on_new_property(plan: ImportPlan, name: str, target: Target, *, has_vectors: bool) -> Note | None:
+    """Return a note if the column of a new property may not be stored as the user expects, and otherwise None.
+
+    Examples are numbers that are stored as text, and a column `embedding` that is not used as the vector.
+    `has_vectors`: True if the import already takes vectors from a column or a function.
+    """
     column = plan.columns[name]
     if column.values and column.values.has_long_integers and name != plan.names.uuid:
         return Note(f"{name}: stored as text, because servers round numbers above 2^53")
@@ -72,14 +96,22 @@ def _note_on_new(plan: ImportPlan, name: str, target: Target, *, has_vectors: bo
     is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
     if is_like_vector and not has_vectors and column.first is not None and is_vector(column.first):
         return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
-    return column.cells.advice(column.first) if column.cells and plan.detects and target.data_type == "text" else None
+    if column.cells and plan.detects and target.data_type == "text":
+        return column.cells.advice(column.first)
+    return None
 
 
 def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    r"""Return notes on whether the cells NULL and \N in text columns are stored as text or read as null.
+
+    Only the first column with each of these two strings is reported. `kept`: the columns that are properties.
+    """
     notes: dict[str, Note] = {}
     for name, target in kept.items():
         cells = plan.columns[name].cells
-        for null, line in cells.null_lines.items() if cells and target.data_type == "text" else ():
+        if cells is None or target.data_type != "text":
+            continue
+        for null, line in cells.null_lines.items():
             text = f"{name} has {null} in line {line}, which is"
             if null == DATABASE_NULL and plan.drops_database_null:
                 notes.setdefault(null, Note(f"{text} read as no value. If it is a text", "null", ""))
@@ -89,9 +121,14 @@ def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
 
 
 def _notes_on_types(plan: ImportPlan, columns: Mapping[str, Target]) -> list[Note]:
+    """Return at most one note, which names the properties that the class lacks and says how they get their types.
+
+    `columns`: the targets of the columns whose property is not on the server.
+    """
     new = {to.name or "": to.data_type for to in columns.values() if to.name not in plan.properties}
     unexpected = [to.name or "" for name, to in columns.items() if name != plan.names.uuid and to.name in new]
-    if plan.request.patches and not plan.creates_class:  # it also names a key, and what only an export's class has
+    if plan.request.patches and not plan.creates_class:
+        # An update also reports a new property for the key, and properties that only the export's definition has.
         unexpected = [to.name or "" for to in columns.values()]
     missing = ""
     if plan.definition is not None and unexpected:
