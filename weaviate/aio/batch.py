@@ -278,7 +278,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         `columns` and `rename` also take the path of a nested value, such as "_source.embedding".
         """
         from weaviate.files.bulk import BulkImport, import_objects_async
-        from weaviate.files.import_plan import ImportRequest, uuid_source
+        from weaviate.files.import_request import ImportRequest, uuid_source
 
         settings = self.settings
         if objects_per_minute is not None:

@@ -291,7 +291,7 @@ class Batch(BatchState[ThreadEngine]):
         `columns` and `rename` also take the path of a nested value, such as "_source.embedding".
         """
         from weaviate.files.bulk import BulkImport, import_objects
-        from weaviate.files.import_plan import ImportRequest, uuid_source
+        from weaviate.files.import_request import ImportRequest, uuid_source
 
         settings = self.settings
         if objects_per_minute is not None:

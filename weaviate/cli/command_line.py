@@ -135,7 +135,7 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
 def _import(args: Namespace) -> int:
     from weaviate._core.arguments import class_name_of
     from weaviate.cli.file_import import FileImport
-    from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.import_request import ImportRequest
 
     if args.failed and Path(args.failed).resolve() == Path(args.file).resolve():
         raise UsageError("--failed must not be the file that is read")

@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from weaviate.batch.results import FailedItem
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
-    from weaviate.files.import_plan import ImportRequest
     from weaviate.files.import_report import Note
+    from weaviate.files.import_request import ImportRequest
     from weaviate.files.row_reader import ReadPart
     from weaviate.files.sources import FileOptions
 

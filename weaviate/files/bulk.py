@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.flow import Flow
-    from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.import_request import ImportRequest
     from weaviate.files.row_reader import ReadPart
     from weaviate.files.sources import Part
 

@@ -36,7 +36,7 @@ from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Iterator
 
-    from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.import_request import ImportRequest
     from weaviate.files.sources import Columns
     from weaviate.types import ClassName, JsonObject
 

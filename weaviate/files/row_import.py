@@ -25,8 +25,9 @@ from weaviate.files.class_setup import set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
-from weaviate.files.import_plan import ImportPlan, ImportRequest
+from weaviate.files.import_plan import ImportPlan
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
+from weaviate.files.import_request import ImportRequest
 from weaviate.files.key_spellings import KeySpellings
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
 from weaviate.files.option_checks import check_options_apply

@@ -28,7 +28,7 @@ from weaviate.data.object_reader import WriteTargets
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
-from weaviate.files.import_plan import ImportRequest, uuid_source
+from weaviate.files.import_request import ImportRequest, uuid_source
 from weaviate.files.kept_vectors import ReadRefusedError
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_reader import ReadPart

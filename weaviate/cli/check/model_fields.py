@@ -23,7 +23,7 @@ from weaviate.cli.check.known_values import Defined
 from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
 from weaviate.files.column_names import ColumnNames
-from weaviate.files.import_plan import ImportRequest
+from weaviate.files.import_request import ImportRequest
 from weaviate.files.row_edits import RowEdits
 
 if TYPE_CHECKING:
