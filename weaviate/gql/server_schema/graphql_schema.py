@@ -35,10 +35,13 @@ _DATA_TYPES: dict[str, tuple[graphql.GraphQLScalarType, str | None]] = {
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/aggregate/aggregate.go#L250
     "uuid": (graphql.GraphQLString, None),
 }
-"""The type of a property in `Get`, and its kind in `Aggregate`. Introspection does not show data types."""
+"""For each data type, its GraphQL type in `Get` and its kind of metrics in `Aggregate` (None if it has none).
+
+This table is not generated, because introspection does not show data types.
+"""
 
 _UNKNOWN = (graphql.GraphQLScalarType("UnknownDataType"), None)
-"""The same for a data type that is newer than this client."""
+"""The fallback entry of `_DATA_TYPES`, for a data type that is newer than this client."""
 
 _shared_types = lru_cache(maxsize=8)(ServerTypes)
 
@@ -61,12 +64,19 @@ def build_server_schema(
 
 
 def object_name(class_name: str, *, underscore: bool) -> str:
-    """Return the name of a class's object type. Since 1.26, classes with the name of a scalar get an underscore."""
+    """Return the name of a class's GraphQL object type.
+
+    With `underscore`, a class that is named like a scalar gets a prefix, such as "_String". Servers do this in 1.26 and
+    later.
+    """
     return f"_{class_name}" if underscore and class_name in _SCALARS else class_name
 
 
 class SchemaBuilder:
-    """Builds one schema. In all methods, `user` says in an error who needs a type, such as "class 'Article'"."""
+    """Builds the GraphQL schema for a list of class definitions.
+
+    In all methods, `user` describes what needs a type, such as "class 'Article'", for errors about name collisions.
+    """
 
     def __init__(self, classes: Sequence[JsonObject], features: ServerFeatures, *, exact: bool) -> None:
         self._classes = {class_["class"]: class_ for class_ in classes}
@@ -94,7 +104,7 @@ class SchemaBuilder:
         return GraphQLSchema(self._object("WeaviateObj", root, _SERVER), assume_valid=True)
 
     def _class(self, name: str, traits: frozenset[str]) -> dict[str, GraphQLField]:
-        """Return the fields of a class in `Get` and `Aggregate`."""
+        """Return the GraphQL fields that query a class, under the keys "Get" and "Aggregate"."""
         user, owner = f"class {name!r}", name if self._exact else SHARED
         self._claim_all(self._types.templates(_CLASS_PLACES, traits), name, user)
 
@@ -118,7 +128,7 @@ class SchemaBuilder:
         return {key: GraphQLField(GraphQLList(rows[key]), self._types.arguments(key, traits, owner)) for key in rows}
 
     def _properties(self, class_name: str) -> tuple[dict[str, GraphQLField], dict[str, GraphQLField]]:
-        """Return the properties of a class in `Get` and in `Aggregate`."""
+        """Return two dicts of GraphQL fields for a class's properties: the first for `Get`, the second for `Aggregate`."""
         fields: dict[str, GraphQLField] = {}
         metrics: dict[str, GraphQLField] = {}
         for property_ in self._classes[class_name].get("properties") or ():
@@ -136,7 +146,7 @@ class SchemaBuilder:
         return fields, metrics
 
     def _value(self, prefix: str, property_: JsonObject, user: str) -> GraphQLField:
-        """Return a property with a primitive value or with nested properties."""
+        """Return the GraphQL field of a primitive or nested property. `prefix` starts the names of nested types."""
         data_type = property_["dataType"][0]
         if data_type not in {"object", "object[]"}:
             return _primitive(data_type)
@@ -156,7 +166,7 @@ class SchemaBuilder:
         return GraphQLField(GraphQLList(union))
 
     def _field(self, place: str, kind: str, class_name: str, name: str, user: str) -> GraphQLField:
-        """Return the generated field for a property or a named vector."""
+        """Return the GraphQL field for a property or a named vector, built from the generated table of server types."""
         self._claim_all(self._types.templates((place,), None, kind), class_name + name, user)
         return self._types.field(place, kind, *((class_name, name) if self._exact else (SHARED, kind)))
 
@@ -172,7 +182,10 @@ class SchemaBuilder:
             self._claim(infix.join(parts), user if len(parts) > 1 else _SERVER)
 
     def _claim(self, name: str, user: str) -> None:
-        """Note a name that the server gives to a type. Shared types have other names, and would hide collisions."""
+        """Reserve a type name for `user`. Raises `ValueError` if another class or property already needs the name.
+
+        `name` is the name that the server would use. Shared types have other names, which would hide collisions.
+        """
         if (other := self._users.setdefault(name, user)) is not user:
             raise ValueError(
                 f"{other} and {user} both need a GraphQL type named {name!r}; a server with such a schema answers no"

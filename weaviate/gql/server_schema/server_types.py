@@ -37,7 +37,7 @@ class ServerFeatures:
         return self.version >= (major, minor)
 
     def modules_of(self, kind: str) -> list[str]:
-        """Return the modules of one kind: "generative" has "generative-openai"."""
+        """Return the enabled modules of one kind, such as ["generative-openai"] for "generative"."""
         return sorted(name for name in self.modules if name.startswith(kind + "-"))
 
     def traits(self, class_: dict[str, Any]) -> frozenset[str]:
@@ -75,7 +75,7 @@ _WITH_SEVERAL_VECTORS = frozenset(
 # The custom scalars of the server's schema. Introspection has their names, but not the values that they take.
 #
 # The server's scalars replace what they can't read by zero or by nothing, so that a filter matches other objects than
-# intended. These raise an error instead.
+# intended. The scalars below raise an error instead.
 # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/common_filters/filters_types.go#L57-L85
 
 
@@ -113,7 +113,7 @@ _KINDS: dict[str, tuple[str, _Test]] = {
 
 
 def custom_scalar(name: str, kind: str) -> GraphQLScalarType:
-    """Return a scalar of a kind that the generated tables name. The kind "Json" takes any value."""
+    """Create a GraphQL scalar type that validates values of `kind`, such as "IntOrList". "Json" accepts any value."""
     if kind == "Json":
         return GraphQLScalarType(name)
     expected, test = _KINDS[kind]
@@ -135,7 +135,10 @@ def _excerpt(node: ValueNode) -> str:
 
 
 def _read(node: ValueNode) -> Any:
-    """Return the value of a literal. Variables in it are refused, because the server ignores them."""
+    """Return the Python value of a GraphQL literal. Raises `GraphQLError` if it has enum values, nulls or variables.
+
+    The server would silently ignore variables inside a literal.
+    """
     if isinstance(node, ListValueNode):
         return [_read(entry) for entry in node.values]
     if isinstance(node, ObjectValueNode):
@@ -149,17 +152,18 @@ def _read(node: ValueNode) -> Any:
 
 
 SHARED = "_"
-"""The owner of types that all classes share. Names of classes never begin with it."""
+"""The placeholder for the class name in the names of types that all classes share. No class name starts with it."""
 
 _PLACEHOLDER = re.compile(r"\{.*\}")
 _VECTOR = "_Vector"
 
 
 class ServerTypes:
-    """The types of one server version with its modules. Each is made once, when it is first needed.
+    """Creates and caches the graphql-core types for one server version and its modules.
 
-    In all methods, `key` is one of `MEMBERS`, and `traits` are those of a class: see `ServerFeatures.traits`. `owner`
-    is the class in the names of types, and `label` the property, named vector or provider in them.
+    In all methods, `key` is a key of the generated table `MEMBERS`: a type, or a place in a query such as "Get".
+    `traits` come from `ServerFeatures.traits` for a class. `owner` is the class name to use in type names, and `label`
+    is the property, named vector or provider to use in type names.
     """
 
     def __init__(self, features: ServerFeatures) -> None:
@@ -172,7 +176,11 @@ class ServerTypes:
         self.templates = cache(self._templates)
 
     def _find_members(self, key: str, traits: frozenset[str] | None) -> dict[str, Member]:
-        """Return the members that a class with these traits has. Below the top level, the server's modules decide."""
+        """Return the fields, arguments or enum values of `key` that exist in this server version, by name.
+
+        Members that need a module or a setting are included only if it is in `traits`. If `traits` is None, the
+        server's modules are used.
+        """
         version, present = self._features.version, self._features.modules if traits is None else traits
         return {
             trait.partition("-")[2] if member.name == "{provider}" else member.name: member
@@ -183,12 +191,12 @@ class ServerTypes:
         }
 
     def _fields(self, key: str, traits: frozenset[str] | None, owner: str, label: str = "") -> dict[str, Any]:
-        """Return the fields of a type or a place."""
+        """Return the GraphQL output fields of the table entry `key`, by name."""
         members = self._members(key, traits).items()
         return {name: self._output(member, owner, label if name == member.name else name) for name, member in members}
 
     def _field(self, key: str, name: str, owner: str, label: str) -> graphql.GraphQLField:
-        """Return one field of a place."""
+        """Return the GraphQL output field `name` of the table entry `key`."""
         return self._output(self._members(key, None)[name], owner, label)
 
     def _output(self, member: Member, owner: str, label: str) -> graphql.GraphQLField:
@@ -198,7 +206,7 @@ class ServerTypes:
         return graphql.GraphQLField(type_, arguments, deprecation_reason=member.deprecation)
 
     def _inputs(self, kind: type[Any], key: str, traits: frozenset[str] | None, owner: str) -> dict[str, Any]:
-        """Return the arguments of a place, or the fields of an input type."""
+        """Return the arguments or input fields of the table entry `key`, as instances of the graphql-core class `kind`."""
         return {name: kind(self._type(member.type, owner, "")) for name, member in self._members(key, traits).items()}
 
     def _type(self, reference: str, owner: str, label: str) -> Any:
@@ -223,9 +231,10 @@ class ServerTypes:
         return custom_scalar(name, KINDS[key])
 
     def _templates(self, keys: tuple[str, ...], traits: frozenset[str] | None, only: str = "") -> list[tuple[str, ...]]:
-        """Return the names of all types that these places use, or `only` one field of them.
+        """Return name templates for all types that the table entries `keys` use, directly or indirectly.
 
-        A name is split where the server puts in the class, and the property after it.
+        Each template is a type name, split where the server inserts the class name and the property name. `only` limits
+        the search to the field with that name.
         """
         waiting = [each for key in keys for each in self._members(key, traits).values() if only in {"", each.name}]
         found: set[str] = set()
