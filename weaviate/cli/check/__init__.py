@@ -1,5 +1,6 @@
 """`weaviate-typed check`: check the queries of a program without running it.
 
-`project_files` finds the queries, `interpreter` follows their arguments on one way through the code, `ways` takes
-all ways, `replay` gives what they wrote to the real builder, and `check_command` reports. `bounds` has the limits.
+`project_files` parses the files, and `query_calls` finds the queries in them. `interpreter` evaluates a query's
+arguments along one execution path (a `Way`), and `ways` enumerates the paths. `replay` repeats the recorded calls on
+the real query builder, and `check_command` reports the findings. `bounds` limits the work per file.
 """

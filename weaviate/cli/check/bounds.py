@@ -1,4 +1,4 @@
-"""The limits of work on one file. They are counted, so that a slow machine gives the same output as a fast one."""
+"""Limits on the work of checking one file. Work is counted, not timed, so that every machine gives the same output."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ if TYPE_CHECKING:
     from collections.abc import Generator
 
 MOST_BYTES = 200_000_000
-"""Of a file. Notebooks are large because of their outputs."""
+"""The maximum size of a file. Notebooks are large because of their outputs."""
 MOST_CHARACTERS = 2_000_000
-"""Of the code in a file."""
+"""The maximum length of the code in a file."""
 MOST_NODES = 500_000
-"""Of its syntax tree. Usual code reaches `MOST_CHARACTERS` first."""
+"""The maximum number of nodes in a file's syntax tree. Typical code reaches `MOST_CHARACTERS` first."""
 MOST_STEPS = 3_000_000
-"""A step is an expression that is followed, an item of a value that is read, or `STEP_LENGTH` characters of a text."""
+"""The maximum work per file. A step is one evaluated expression, one item of a value, or `STEP_LENGTH` characters."""
 STEP_LENGTH = 20
 
 
 class TooMuchWorkError(Exception):
-    """A file has used up its steps."""
+    """Checking a file took more than `MOST_STEPS` steps."""
 
 
 @dataclass
@@ -35,7 +35,7 @@ _BUDGET = ContextVar[_Budget]("budget")
 
 @contextmanager
 def counting_steps() -> Generator[None]:
-    """Allow `MOST_STEPS` inside of this block."""
+    """Start a new budget of `MOST_STEPS` steps for the calls of `spend` inside the `with` block."""
     token = _BUDGET.set(_Budget(MOST_STEPS))
     try:
         yield
@@ -44,7 +44,7 @@ def counting_steps() -> Generator[None]:
 
 
 def spend(steps: int = 1) -> None:
-    """Count work. Raises `TooMuchWorkError` if it is more than is left."""
+    """Subtract steps from the budget of the current file. Raises `TooMuchWorkError` if the budget is exceeded."""
     budget = _BUDGET.get()
     budget.steps -= steps
     if budget.steps < 0:

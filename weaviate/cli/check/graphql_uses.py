@@ -1,4 +1,4 @@
-"""Find what needs GraphQL by its look alone, also where no query can be followed."""
+"""Find code that needs the server's GraphQL API by its syntax alone, without evaluating queries."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _DIRECT_POST = (
 
 
 def graphql_uses(project: Project, source: Source) -> Iterator[tuple[ast.expr, str]]:
-    """Yield each use of `with_ask` and of the address of Weaviate's GraphQL API, with its message."""
+    """Yield the node and the message for each use of `with_ask` and each direct use of Weaviate's /v1/graphql URL."""
     for node, parent in source.parents.items():
         match node:
             case ast.Attribute(attr="with_ask", ctx=ast.Load()) if _asks(node, parent) and not project.defines_with_ask:
@@ -42,14 +42,21 @@ def graphql_uses(project: Project, source: Source) -> Iterator[tuple[ast.expr, s
 
 
 def _asks(method: ast.Attribute, parent: ast.AST) -> bool:
-    """Return False for the setup of a mock, and for a number or a text, which another library's method takes."""
+    """Return True if an attribute `with_ask` looks like a use of this client's method.
+
+    Return False for the setup of a mock, as in `with_ask.return_value`, and for a call whose only arguments are
+    positional constants, which belongs to another library.
+    """
     if isinstance(parent, ast.Call) and parent.func is method:
         return any(not isinstance(argument, ast.Constant) for argument in [*parent.args, *parent.keywords])
     return not isinstance(parent, ast.Attribute)
 
 
 def _is_address(source: Source, text: ast.expr) -> bool:
-    """Return False for a text that is only shown, compared or served."""
+    """Return True if a string with a GraphQL URL may be used for a request.
+
+    Return False if the string is only printed, logged, compared, mocked, or declared as a route.
+    """
     inner: ast.AST = text
     for node in source.ancestors(text):
         if isinstance(node, ast.stmt):
@@ -68,7 +75,7 @@ def _is_address(source: Source, text: ast.expr) -> bool:
 
 
 def _is_of_weaviate(source: Source, text: ast.expr) -> bool:
-    """Return False if the address may be another server's. Hasura has the same path."""
+    """Return True if the code around a /v1/graphql URL shows that it is Weaviate's. Hasura uses the same path."""
     scope = source.scope_of(text)
     if any(map(DOCUMENT.search, scope.strings)):
         return True

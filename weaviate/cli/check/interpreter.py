@@ -1,8 +1,9 @@
-"""Follow one way through the function around a query, on its syntax tree. None of the program's code is executed.
+"""Evaluate one execution path through the function around a query, on its syntax tree, without running any code.
 
-Calls, branches, loops and names of other scopes give a `Computed` that names them as its cause. They are followed only
-if they are in `Way.followed`, so that a function with many branches costs only those that its query depends on.
-The same holds for every statement of a long block, so that the time for a script is linear in its queries.
+Calls, branches, loops and names from other scopes are evaluated only if they are in `Way.followed`. Otherwise they give
+an unknown value (`Computed`) that names them as its cause. So only the branches that a query depends on take time. The
+statements of a long block are skipped in the same way, so that the time for a script is linear in the number of its
+queries.
 """
 
 from __future__ import annotations
@@ -43,14 +44,14 @@ _PLAIN_DECORATORS = frozenset({"cache", "classmethod", "lru_cache", "staticmetho
 
 
 class _Exit(Exception):
-    """A `return`, `raise`, `break` or `continue` was reached."""
+    """Signals that the interpreter reached a `return`, `raise`, `break` or `continue` in the checked code."""
 
     def __init__(self, node: ast.stmt, value: Any = None) -> None:
         self.node, self.value = node, value
 
 
 class Interpreter:
-    """Follows one way, and records in it the queries that start at its call."""
+    """Evaluates one execution path of the checked code, and records the calls of the target query in the `Way`."""
 
     def __init__(self, project: Project, blocks: LongBlocks, way: Way) -> None:
         self._way, self._blocks = way, blocks
@@ -63,7 +64,10 @@ class Interpreter:
         return self._stack[-1]
 
     def run(self, scope: Scope, arguments: dict[str, Any] | None = None) -> Any:
-        """Follow a module, class or function, and return its result. Parameters without `arguments` are unknown."""
+        """Evaluate the body of a module, class or function, and return its return value.
+
+        Parameters that are not in `arguments` have unknown values.
+        """
         frame = self._lookup.frames[scope] = Frame(scope, dict(arguments or {}))
         if scope.parent and isinstance(scope.parent.node, ast.ClassDef):
             for name in scope.bound & {"self", "cls"}:
@@ -95,7 +99,10 @@ class Interpreter:
         self._pass_over(Gap(block, start, len(statements)))
 
     def _pass_over(self, gap: Gap) -> None:
-        """Make all unknown that some statements may change. The next round follows those that the query depends on."""
+        """Skip a range of statements in a long block, and mark the variables that they may change as unknown.
+
+        The next round of the analysis evaluates the skipped statements that the query depends on.
+        """
         if gap.start == gap.end:
             return
         frame = self._frame
@@ -152,7 +159,7 @@ class Interpreter:
                 self._skip(node)
 
     def _skip(self, node: ast.AST) -> Any:
-        """Make all unknown that a statement or an expression may change."""
+        """Skip a statement or expression, and mark the variables that it may change as unknown. Return an unknown value."""
         names, unknown = self._frame.names, computed(cause=node)
         used, bound = self._frame.scope.source.names_in(node)
         spend(len(used) + len(bound))
@@ -164,7 +171,7 @@ class Interpreter:
         return unknown
 
     def _decide(self, node: ast.If | ast.IfExp) -> bool | None:
-        """Return whether a test holds on this way, None if the branches are not followed."""
+        """Return the result of an `if` condition on this execution path, or None if both branches are to be skipped."""
         holds = self._truth(node.test)
         if holds is not None:
             return holds
@@ -188,7 +195,7 @@ class Interpreter:
         is_listed = (is_list_or_tuple(given) or is_object(given)) and len(given) <= _MOST_ITEMS
         if is_listed and not isinstance(node, ast.While):
             items = [*given]
-        else:  # any round, where a variable may have its value from the round before
+        else:  # evaluate an arbitrary iteration, in which variables may have values from the previous iteration
             names = self._frame.names
             used, bound = self._frame.scope.source.names_in(node)
             has_query = any(isinstance(value, Trace) for name, value in names.items() if name in used)
@@ -210,7 +217,7 @@ class Interpreter:
         self._block(node.orelse)
 
     def _try(self, node: ast.Try | ast.TryStar) -> None:
-        """Take the way without an error, unless the query is in a handler."""
+        """Evaluate a `try` statement as if nothing raises. If the query is in an `except` block, evaluate that block."""
         handler = next((handler for handler in node.handlers if handler in self._way.around), None)
         try:
             if handler is None:
@@ -268,7 +275,7 @@ class Interpreter:
         elif target is not None and (name := name_of(target)):
             self._bind(name, value)
             self._way.note_binding(name, origin or target)
-            if isinstance(value, Trace) and name[0] == ".":  # other methods may go on with it
+            if isinstance(value, Trace) and name[0] == ".":  # other methods may add clauses to the query
                 forget(value, name)
         elif target is not None:
             forget(value, target)
@@ -348,7 +355,10 @@ class Interpreter:
         return items
 
     def _entries(self, pairs: Sequence[tuple[Any, ast.expr]]) -> dict[Any, Any]:
-        """Return a dict. Each key is in a list, and None stands for `**`."""
+        """Evaluate the entries of a dict literal, or the keyword arguments of a call, and return them as a dict.
+
+        Each pair has an evaluated key in a one-item list, or None for `**`, and the node of the value.
+        """
         entries: dict[Any, Any] = {}
         for key, node in pairs:
             value = self._value(node)
@@ -359,7 +369,10 @@ class Interpreter:
         return entries
 
     def _comprehension(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp | ast.DictComp) -> Any:
-        """Return one item, and a hole for the others."""
+        """Evaluate a comprehension as a list of one sample item and an unknown value that stands for the other items.
+
+        Set and dict comprehensions give an unknown value.
+        """
         before = dict(self._frame.names)
         for loop in node.generators:
             self._assign(loop.target, computed(self._value(loop.iter)))
@@ -413,7 +426,7 @@ class Interpreter:
         return computed() if step.name in {"raw", "delete_objects"} else trace
 
     def _enter(self, callee: Any, args: list[Any], keywords: dict[str, Any]) -> Any:
-        """Return the result of a function or class of the project, `NotImplemented` if it can't be followed."""
+        """Evaluate a call of a function or class that the project defines. Return `NotImplemented` if that is impossible."""
         if not isinstance(callee, Defined) or callee.is_instance:
             return NotImplemented
         node, running = callee.scope.node, self._lookup.frames.get(callee.scope)

@@ -1,4 +1,4 @@
-"""The values of a program that is only read: Python's own for what is written out, and `Computed` for the rest."""
+"""The values that static analysis finds in a program: plain Python values if known, and `Computed` if unknown."""
 
 from __future__ import annotations
 
@@ -22,24 +22,31 @@ if TYPE_CHECKING:
     from weaviate.cli.check.project_files import Scope, Source
 
 HOLE = "\ue000"
-"""Stands for an unknown value, also inside of a string. It is a character for private use."""
+"""The placeholder for an unknown value, or an unknown part of a string. It is a private-use Unicode character."""
 
 Cause: TypeAlias = ast.AST | str
-"""Why a value is unknown: a statement or call that was not followed, or a name that was not looked up."""
+"""The reason why a value is unknown: a statement or call that was not evaluated, or a name that was not looked up."""
 
 
 class Computed(str):
-    """An unknown value, which equals `HOLE`, or a string with unknown parts. In a list, it is any number of items."""
+    """A value that is not known without running the program.
+
+    A completely unknown value equals `HOLE`. A partly known string has `HOLE` in place of each unknown part. In a list,
+    an unknown value stands for any number of items.
+    """
 
     __slots__ = ("causes", "default")
     causes: set[Cause]
     default: str | None
-    """The value of a setting unless someone sets another, as in `os.getenv("INDEX", "Note")`."""
+    """The default value if the unknown value is a setting, such as "Note" for `os.getenv("INDEX", "Note")`."""
 
 
 @dataclass(frozen=True, eq=False)
 class Step:
-    """A call that starts or changes a query. Without a name, it is code that may have done anything to the query."""
+    """A recorded call that starts, changes or sends a query, such as `with_limit(3)`.
+
+    An empty `name` stands for code that was not evaluated and may have changed the query in any way.
+    """
 
     name: str
     args: list[Any]
@@ -49,7 +56,7 @@ class Step:
 
 @dataclass(eq=False)
 class Trace:
-    """A query builder, as the calls that made it."""
+    """A query builder in the checked program, represented by the list of calls that built it."""
 
     steps: list[Step] = field(default_factory=list[Step])
 
@@ -65,7 +72,7 @@ class Defined:
 
 @dataclass(frozen=True)
 class Imported:
-    """A module, or a name in it, whose file is not read yet."""
+    """A reference to an imported module, or to a name in the module. The module's file is read only when needed."""
 
     importer: Source
     module: str
@@ -74,7 +81,10 @@ class Imported:
 
 
 def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE, default: Any = None) -> Computed:
-    """Return an unknown value that was made from `parts`."""
+    """Return a `Computed`, the placeholder for a value that is unknown without running the program.
+
+    `parts` are the values that it was derived from, whose causes it inherits. `text` is the known text with holes.
+    """
     value = Computed(text if text.strip(HOLE) else HOLE)
     value.causes = causes_of(parts) if parts else set()
     value.default = default if type(default) is str else getattr(default, "default", None)
@@ -86,7 +96,10 @@ def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE, default:
 
 
 def leaves(value: Any) -> Iterator[Any]:
-    """Yield all that is not a container in a value, also the arguments of a query."""
+    """Yield the scalar values nested in lists, tuples and dicts, including dict keys.
+
+    For a recorded query, yield the `Trace` itself and then the values in its arguments.
+    """
     spend(1 + len(value) // STEP_LENGTH if isinstance(value, (str, bytes)) else 1)
     if is_object(value):
         value = [*value, *value.values()]
@@ -101,22 +114,25 @@ def leaves(value: Any) -> Iterator[Any]:
 
 
 def causes_of(value: Any) -> set[Cause]:
-    """Return what would have to be followed to know more of a value."""
+    """Return the statements, calls and names that must be evaluated to resolve the unknown parts of a value."""
     return {cause for leaf in leaves(value) if isinstance(leaf, Computed) for cause in leaf.causes}
 
 
 def is_unknown(value: Any) -> bool:
-    """Return True if not even the type of a value is known."""
+    """Return True for a value with no known content. Recorded queries, definitions and imports also count as unknown."""
     return isinstance(value, (Trace, Defined, Imported)) or (isinstance(value, Computed) and value == HOLE)
 
 
 def is_known(value: Any) -> bool:
-    """Return True if all of a value is known."""
+    """Return True if a value is plain data without any unknown part, at any depth."""
     return not any(isinstance(leaf, (Computed, Trace, Defined, Imported)) for leaf in leaves(value))
 
 
 def is_unfinished(value: Any) -> bool:
-    """Return True for a query, or a value with an empty list or dict. Code that can reach them probably adds more."""
+    """Return True for a query builder, or for a value that is or contains an empty list or dict.
+
+    Other code that can reach such a value probably adds to it.
+    """
     spend()
     if is_list_or_tuple(value) or is_object(value):
         return not value or any(map(is_unfinished, value.values() if is_object(value) else value))
@@ -124,21 +140,24 @@ def is_unfinished(value: Any) -> bool:
 
 
 def can_be_changed(value: Any) -> bool:
-    """Return True for a query, and for a container of which something is known."""
+    """Return True if a mutation could invalidate what is known about a value.
+
+    This holds for a query builder, and for a container that is empty or has any known content.
+    """
     if is_list_or_tuple(value) or is_object(value):
         return is_unfinished(value) or any(not isinstance(leaf, Computed) or leaf != HOLE for leaf in leaves(value))
     return isinstance(value, Trace)
 
 
 def truth(value: Any) -> bool | None:
-    """Return `bool(value)`, None if that is not known."""
+    """Return `bool(value)`, or None if the result is unknown without running the program."""
     if is_list_or_tuple(value) or is_object(value):
         return None if value and all(map(is_unknown, value)) else bool(value)
     return None if is_unknown(value) else bool(value)
 
 
 def forget(value: Any, cause: Cause) -> None:
-    """Make the content of lists, dicts and queries unknown, because code that is not followed may have changed them."""
+    """Mark the content of lists, dicts and queries as unknown, in place, because unevaluated code may change them."""
     spend()
     if isinstance(value, Trace):
         value.steps.append(Step("", [computed(cause=cause)], {}))
@@ -153,7 +172,7 @@ def forget(value: Any, cause: Cause) -> None:
 
 
 def snapshot(value: Any) -> Any:
-    """Return a deep copy."""
+    """Return a deep copy of the lists, tuples, dicts and recorded queries in a value."""
     spend()
     if is_object(value):
         return {key: snapshot(item) for key, item in value.items()}
@@ -163,7 +182,7 @@ def snapshot(value: Any) -> Any:
 
 
 def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
-    """Call a function of Python or of this package. The result is unknown if the call fails."""
+    """Call a function of Python or of this package, and return its result, or an unknown value if the call fails."""
     with suppress(ArithmeticError, AttributeError, LookupError, MemoryError, TypeError, ValueError):
         result = function(*args, **keywords)
         _count(result)
@@ -172,7 +191,7 @@ def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
 
 
 def _count(value: Any) -> None:
-    """Spend the steps for reading all of a value, so that none grows without end."""
+    """Charge the size of a value to the file's work budget, so that no value can grow without limit."""
     _size(value)
 
 
@@ -181,25 +200,25 @@ def _size(value: Any) -> int:
 
 
 def _attempt_text(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
-    """Call a function that can repeat one argument for each part of another, unless its result could be huge."""
+    """Call a string function such as `join` or `replace`. Return an unknown value if the result could be huge."""
     if _size(args[:1]) * _size([args[1:], keywords]) > _LONGEST_TEXT:
         return computed(args, keywords)
     return attempt(function, *args, **keywords)
 
 
 def joined(parts: list[Any]) -> Any:
-    """Return the text of an f-string."""
+    """Concatenate the evaluated parts of an f-string. Unknown parts remain as holes in the result."""
     _count(parts)
     return attempt("".join, parts)
 
 
 def as_text(value: Any) -> Any:
-    """Return a value that is put into a string, or a hole for it."""
+    """Prepare a value for string formatting: keep strings and known values, and replace others with an unknown value."""
     return value if isinstance(value, str) or is_known(value) else computed(value)
 
 
 def operate(kind: ast.operator | ast.cmpop, left: Any, right: Any) -> Any:
-    """Return the result of a binary operator or a comparison."""
+    """Evaluate a binary operator or a comparison. Return an unknown value if the result can't be determined."""
     if isinstance(kind, ast.Mod) and isinstance(left, str) and not is_unknown(right):
         return _formatted(left, right)
     if isinstance(kind, ast.Mod) and isinstance(left, str) and not is_unknown(left):
@@ -219,7 +238,7 @@ def _formatted(template: Any, values: Any) -> Any:
     given: Any = {key: as_text(item) for key, item in values.items()} if is_object(values) else as_text(values)
     if type(values) is tuple:
         given = tuple(map(as_text, values))  # pyright: ignore[reportUnknownArgumentType]
-    if not is_known(values):  # a hole is no number
+    if not is_known(values):  # a hole is not a number
         template = computed(template, text=re.sub(r"(?<!%)%(\(\w+\))?[\d.]*[dfir]", r"%\1s", template))
     if _WIDE_FIELD.search(template):
         return computed(template, given)
@@ -227,7 +246,7 @@ def _formatted(template: Any, values: Any) -> Any:
 
 
 def item_of(container: Any, key: Any) -> Any:
-    """Return `container[key]`, or `NotImplemented` if a hole hides which item that is."""
+    """Return `container[key]`, or `NotImplemented` if unknown parts of the container or key hide the item."""
     is_clear = is_known(key) and not is_unknown(container) and not isinstance(container, Computed)
     if is_clear and (is_list_or_tuple(container) or is_object(container)):
         is_clear = not any(map(is_unknown, container))
@@ -235,7 +254,7 @@ def item_of(container: Any, key: Any) -> Any:
 
 
 def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
-    """Return the result of a method of a string, list or dict, `NotImplemented` if the method is not followed."""
+    """Evaluate a method call on a string, list or dict. Return `NotImplemented` if the call is not supported."""
     if isinstance(receiver, str) and not is_unknown(receiver) and name in _TEXT_METHODS:
         if name == "format":
             args, keywords = [*map(as_text, args)], {key: as_text(value) for key, value in keywords.items()}
@@ -263,7 +282,7 @@ def default_of(name: str, args: Sequence[Any], keywords: Mapping[str, Any]) -> A
 
 
 class _FormatterWithoutAttributes(Formatter):
-    """Reads no attributes. Through them, a checked file could reach the environment of this process."""
+    """A `str.format` that rejects attribute access, through which a checked file could read this process's environment."""
 
     def get_field(self, field_name: str, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
         if "." in re.sub(r"\[[^]]*\]", "", field_name):
@@ -281,7 +300,10 @@ def _format_without_attributes(template: str, /, *args: Any, **keywords: Any) ->
 
 
 def call_function(name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
-    """Return the result of a well-known function, `NotImplemented` for one that may change its arguments."""
+    """Evaluate a call of a well-known function, such as `dict`, `len` or `json.dumps`.
+
+    Return `NotImplemented` for any other function, because it may change its arguments.
+    """
     if name == "deepcopy" and args:
         return snapshot(args[0])
     if name in {"dict", "list", "tuple", "dedent"} and not any(map(is_unknown, args)):

@@ -1,4 +1,4 @@
-"""An index of a long block of statements, made once, so that each of its queries visits only the few that it needs."""
+"""Index long blocks of statements, so that checking a query evaluates only the statements that it depends on."""
 
 from __future__ import annotations
 
@@ -21,23 +21,23 @@ if TYPE_CHECKING:
     from weaviate.cli.check.ways import Way
 
 _LONG = 600
-"""The number of nodes from which a block is long. That is about 50 lines."""
+"""A block with more syntax nodes than this is long. That is about 50 lines."""
 _MOST_GUARDS = 5
 _DISPLAYS = (ast.BinOp, ast.Dict, ast.List, ast.Starred, ast.Tuple, ast.keyword)
 
 
 class LongBlock:
-    """Where the statements of a block bind each name, may change its value, or leave the block."""
+    """An index of the statements in a block that bind each name, may mutate its value, or exit the block."""
 
     def __init__(self, statements: Sequence[ast.stmt], parents: Mapping[ast.AST, ast.AST]) -> None:
         self.statements = statements
         self._positions: dict[object, int] = {statement: index for index, statement in enumerate(statements)}
         self.bindings: dict[str, list[int]] = defaultdict(list)
         self.assignments: dict[str, list[int]] = defaultdict(list)
-        """The bindings that happen on every way."""
+        """For each name, the positions of the statements that assign it unconditionally."""
         self.changes: dict[str, list[int]] = defaultdict(list)
         self.changes_of_strings: dict[str, list[int]] = defaultdict(list)
-        """The same for a list of strings, which a loop over its items can't change."""
+        """Like `changes`, for a variable that holds a list of strings. A loop over such a list can't mutate it."""
         self._exits: list[int] = []
         for index, statement in enumerate(statements):
             nodes = [*own_nodes(statement)]
@@ -55,7 +55,11 @@ class LongBlock:
                 self._exits.append(index)
 
     def needed(self, way: Way, *, all_exits: bool) -> list[int]:
-        """Return the positions of the statements that are followed, and of the guards that may leave before them."""
+        """Return the positions of the statements to evaluate for an execution path, in order.
+
+        These are the statements that the query depends on, and the nearest earlier statements that may exit the block.
+        `all_exits` adds every statement that may exit the block.
+        """
         positions = {self._positions[each] for each in (*way.around, *way.followed) if each in self._positions}
         for end in [bisect_left(self._exits, position) for position in positions]:
             positions.update(self._exits[max(end - _MOST_GUARDS, 0) : end])
@@ -69,20 +73,23 @@ class LongBlock:
 
 @dataclass(frozen=True)
 class Gap:
-    """The statements of a block from `start` to before `end`, which a way passes over."""
+    """A range of statements in a long block that the interpreter skips. `end` is exclusive."""
 
     block: LongBlock
     start: int
     end: int
 
     def last_binding(self, name: str) -> ast.stmt | None:
-        """Return the last statement that binds a name."""
+        """Return the last skipped statement that binds `name`, or None if no statement in this range binds it."""
         positions = self.block.bindings.get(name, ())
         index = bisect_left(positions, self.end) - 1
         return self.block.statements[positions[index]] if index >= 0 and positions[index] >= self.start else None
 
     def changes(self, name: str, value: Any, most: int) -> list[ast.stmt]:
-        """Return the first statements that may change the value that a name has at the start, or hand it on."""
+        """Return up to `most` skipped statements that may mutate the value of `name` or pass it to other code.
+
+        `value` is the variable's value at the start of the range. The search ends where the variable is reassigned.
+        """
         is_flat = is_list_or_tuple(value) and all(isinstance(item, str) for item in value)
         changes = (self.block.changes_of_strings if is_flat else self.block.changes).get(name, [])
         assignments = self.block.assignments.get(name, [])
@@ -92,13 +99,13 @@ class Gap:
 
 
 class LongBlocks:
-    """The indexes of a project's blocks."""
+    """A cache of the `LongBlock` index of each long block of statements in a project."""
 
     def __init__(self) -> None:
         self._known: dict[ast.stmt, LongBlock | None] = {}
 
     def get(self, statements: Sequence[ast.stmt], parents: Mapping[ast.AST, ast.AST]) -> LongBlock | None:
-        """Return the index of a block, None if it is short enough to follow all of it."""
+        """Return the cached index of a block, or None if the block is short enough to evaluate every statement."""
         if len(statements) < 2:
             return None
         if statements[0] not in self._known:
@@ -112,7 +119,10 @@ def _assigned_by(node: ast.AST) -> set[str]:
 
 
 def _earlier_values(block: Sequence[ast.AST], assigned: set[str]) -> Iterator[tuple[str, ast.AST]]:
-    """Yield the uses of names that can have their value from before a block, which has not assigned them yet."""
+    """Yield (name, node) for each use of a variable that may still have its value from before the block.
+
+    `assigned` has the names that the block has assigned so far, and is updated in place.
+    """
     for part in block:
         if isinstance(part, (ast.stmt, ast.excepthandler, ast.match_case)) and not isinstance(part, SCOPES):
             for _, child in ast.iter_fields(part):
@@ -125,7 +135,10 @@ def _earlier_values(block: Sequence[ast.AST], assigned: set[str]) -> Iterator[tu
 
 
 def _may_change(node: ast.AST, parents: Mapping[ast.AST, ast.AST]) -> bool:
-    """Return False where a name is only assigned, compared, printed, or given to a query, which copies it."""
+    """Return True if this use of a variable may mutate its value.
+
+    Return False if the variable is only assigned, compared, printed, or passed to a query, which copies the value.
+    """
     parent = parents[node]
     if bound_by(node):
         return isinstance(parent, ast.AugAssign)

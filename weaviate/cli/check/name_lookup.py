@@ -1,4 +1,4 @@
-"""Look up what a name of another scope, an attribute or an import stands for, if only one place sets it."""
+"""Resolve names from other scopes, attributes and imports. A value is known only if exactly one place sets it."""
 
 from __future__ import annotations
 
@@ -18,29 +18,32 @@ if TYPE_CHECKING:
 
 @dataclass
 class Frame:
-    """The values of the names of a scope."""
+    """The variables of a module, class or function, with the values that the interpreter has found for them."""
 
     scope: Scope
     names: dict[str, Any]
     is_running: bool = True
     gaps: list[Gap] = field(default_factory=list["Gap"])
-    """The statements of long blocks that were passed over."""
+    """The ranges of statements in long blocks that the interpreter skipped."""
 
 
 class NameLookup:
-    """The look-ups of one way. `run` follows a scope with some arguments, and puts its frame into `frames`."""
+    """Resolves variables, attributes and imports for one execution path of the checked code.
+
+    `run` evaluates a scope with the given arguments, and stores the scope's frame in `frames`.
+    """
 
     def __init__(self, project: Project, way: Way, run: Callable[[Scope, dict[str, Any]], Any]) -> None:
         self._project, self._way, self._run = project, way, run
         self.frames: dict[Scope, Frame] = {}
 
     def local(self, frame: Frame, name: str) -> Any:
-        """Return the value of a name in the scope that is being followed."""
+        """Return the value of a variable in the scope that is being evaluated, or in an enclosing scope."""
         self._recall(frame, name)
         return self.name(frame.scope, name, frame.names)
 
     def unbind(self, frame: Frame, name: str, gap: Gap) -> bool:
-        """Make a name unknown, and return True, if a statement that was passed over binds it."""
+        """Mark a variable as unknown if a skipped statement in `gap` binds it. Return True if one does."""
         statement = gap.last_binding(name)
         if statement is not None:
             frame.names[name] = computed(cause=statement)
@@ -49,7 +52,7 @@ class NameLookup:
         return statement is not None
 
     def _recall(self, frame: Frame, name: str) -> None:
-        """Find the binding of a name that no statement has given a value so far."""
+        """If a variable has no value yet, set it to an unknown value whose cause is the skipped statement that binds it."""
         if name not in frame.names:
             any(self.unbind(frame, name, gap) for gap in reversed(frame.gaps))
 
@@ -66,7 +69,7 @@ class NameLookup:
         return self._shared(scope, name)
 
     def attribute(self, owner: Any, name: str) -> Any:
-        """Return an attribute of a module, a class or an object."""
+        """Return the value of an attribute of a module, class or object in the checked code. The value may be unknown."""
         if name == "value" and type(owner) is str:  # the member of an enum
             return owner
         if not isinstance(owner, (Defined, Imported)) or not self._way.follows(f".{name}"):
@@ -80,7 +83,10 @@ class NameLookup:
         return self._member(owner, owner.scope, name)
 
     def _shared(self, scope: Scope, name: str) -> Any:
-        """Return a name of a scope. Once the scope has ended, only a name that one statement sets is constant."""
+        """Return the value of a variable that `scope` defines, evaluating the scope first if necessary.
+
+        After the scope has finished, the value is known only if exactly one statement sets the variable.
+        """
         if scope not in self.frames:
             self._run(scope, {})
         frame = self.frames[scope]
@@ -93,7 +99,7 @@ class NameLookup:
             default = parameter_defaults(scope.node).get(name)
             return computed(default=default and self._constant(scope, default))
         value = frame.names[name]
-        # None, "" and [] are placeholders for what is set in ways that can't be seen.
+        # None, "" and [] are usually placeholders for values that other code sets later.
         if not frame.is_running and (len(scope.changes.get(name, ())) != 1 or not value or is_unfinished(value)):
             return computed()
         return self._imported(value, value.name) if isinstance(value, Imported) and value.name else value
@@ -109,7 +115,10 @@ class NameLookup:
         return computed() if name in self._project.changed_attributes else self._shared(scope, name)
 
     def _member(self, owner: Defined, class_: Scope, name: str) -> Any:
-        """Return an attribute that one place in a class sets, or else in its first base."""
+        """Return the value of an attribute that exactly one scope of a class sets, or else an unknown value.
+
+        If the class does not set the attribute at all, look in its first base class.
+        """
         node, places = class_.node, class_.places.get(name, [])
         if not isinstance(node, ast.ClassDef) or len(places) > 1:
             return computed()
@@ -132,7 +141,7 @@ class NameLookup:
         return replace(value, receiver=owner) if owner.is_instance or "classmethod" in marks else value
 
     def _constant(self, scope: Scope, node: ast.expr) -> Any:
-        """Return a literal or a name in the head of a class or function."""
+        """Evaluate a base class or a parameter's default. Anything but a literal or a dotted name is unknown."""
         if isinstance(node, ast.Attribute):
             return self.attribute(self._constant(scope, node.value), node.attr)
         if isinstance(node, ast.Name):

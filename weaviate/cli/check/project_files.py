@@ -37,12 +37,15 @@ _QUOTED_NAME = re.compile(r"""(["']class["']:|\.get\(|\.aggregate\()?\s?["'](\w+
 
 
 class UnreadableError(Exception):
-    """A file is no Python source or notebook."""
+    """A file can't be read as Python source or as a notebook."""
 
 
 @dataclass(eq=False)
 class Scope:
-    """A module, class or function. A name is a variable, or an attribute of `self` or `cls`, written as ".name"."""
+    """A module, class or function in the checked code, with an index of the names that it binds and changes.
+
+    A name is a variable, or an attribute of `self` or `cls`, which is written as ".name".
+    """
 
     source: Source
     node: ast.AST
@@ -57,13 +60,16 @@ class Scope:
 
     @cached_property
     def used_inside(self) -> set[str]:
-        """The names that the functions and classes in this scope take from it."""
+        """The names that functions and classes nested in this scope use without binding them."""
         uses = ((child, self.source.names_in(each)[0]) for child in self.children for each in body_of(child.node))
         return {name for child, names in uses for name in names - child.bound}
 
     @cached_property
     def places(self) -> dict[str, list[tuple[Scope, str]]]:
-        """For each attribute of a class, the scopes that set or change it, each with its name there."""
+        """For each attribute of a class, the scopes that set or change it.
+
+        Each scope is paired with the attribute's name in that scope: "x" in the class body, ".x" in a method.
+        """
         places: dict[str, list[tuple[Scope, str]]] = {name: [(self, name)] for name in self.changes}
         methods = [*self.children]
         for method in methods:
@@ -75,7 +81,7 @@ class Scope:
 
     @cached_property
     def strings(self) -> list[str]:
-        """The strings that are written in this scope."""
+        """The string literals in this scope, without those in nested functions and classes."""
         nodes = (node for statement in body_of(self.node) for node in own_nodes(statement))
         return [node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)]
 
@@ -117,7 +123,7 @@ class Source:
         self.skipped.append(problem)
 
     def place(self, line: int) -> str:
-        """Return "app.py:12", or "tour.ipynb:cell 3:2"."""
+        """Return the location of a line for messages, such as "app.py:12" or "tour.ipynb:cell 3:2"."""
         start, cell = self._starts[bisect_left(self._starts, (line,)) - 1]
         return f"{self.path}:cell {cell}:{line - start}" if cell else f"{self.path}:{line}"
 
@@ -130,7 +136,7 @@ class Source:
         return {child: node for node in ast.walk(self.tree) for child in ast.iter_child_nodes(node)}
 
     def ancestors(self, node: ast.AST) -> Iterator[ast.AST]:
-        """Yield the nodes around one, from the inside out."""
+        """Yield the ancestors of a syntax node, from its parent up to the module."""
         while node is not self.tree:
             node = self.parents[node]
             yield node
@@ -146,7 +152,7 @@ class Source:
 
     @cached_property
     def calls_by_name(self) -> dict[str, list[ast.Call]]:
-        """The calls of each function, and of each method of `self` or `cls`."""
+        """The calls in the file, by the name of the called function. `self.f()` and `cls.f()` are listed under "f"."""
         found: dict[str, list[ast.Call]] = defaultdict(list)
         for call in self.calls:
             found[(name_of(call.func) or "").removeprefix(".")].append(call)
@@ -154,7 +160,7 @@ class Source:
 
     @cached_property
     def scopes(self) -> dict[ast.AST, Scope]:
-        """The scope that the module and each function and class opens."""
+        """The `Scope` of the module and of each function and class in it, by syntax node."""
         return {scope.node: scope for scope in _indexed(Scope(self, self.tree, None))}
 
 
@@ -164,7 +170,7 @@ def body_of(node: ast.AST) -> list[ast.stmt]:
 
 
 def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
-    """Yield a node and all below it, without entering functions and classes."""
+    """Yield a syntax node and its descendants, without descending into functions and classes."""
     waiting = [root]
     while waiting:
         yield (node := waiting.pop())
@@ -173,7 +179,7 @@ def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
 
 
 def name_of(node: ast.AST) -> str | None:
-    """Return the name that an expression reads, or of which it reads an item."""
+    """Return the variable that an expression refers to: "x" for `x` or `x[0]`, ".x" for `self.x`, otherwise None."""
     match node:
         case ast.Name(id=name):
             return name
@@ -186,7 +192,7 @@ def name_of(node: ast.AST) -> str | None:
 
 
 def bound_by(node: ast.AST) -> str | None:
-    """Return the name that a node binds."""
+    """Return the name that an assignment target, import, definition or pattern binds, or None for other nodes."""
     if isinstance(node, (ast.Name, ast.Attribute)):
         return None if isinstance(node.ctx, ast.Load) else name_of(node)
     if isinstance(node, ast.alias):
@@ -208,7 +214,7 @@ def _mutated_by(node: ast.AST) -> str | None:
 
 
 def _indexed(scope: Scope) -> Iterator[Scope]:
-    """Fill in a scope, and yield it after its inner scopes."""
+    """Index the names that a scope binds and changes. Yield all nested scopes, also indexed, and then the scope."""
     shared: set[str] = set()
     for statement in body_of(scope.node):
         for node in own_nodes(statement):
@@ -254,7 +260,10 @@ class Project:
         self.unreadable.append(f"{path}: skipped, because it can't be read: {error}")
 
     def source(self, path: Path, *, keep: bool = True) -> Source:
-        """Return a parsed file. Raises `UnreadableError` for one that is not among `texts`, and can't be read."""
+        """Return a parsed file, and cache it if `keep` is True.
+
+        Raises `UnreadableError` if the file is not in `texts` and can't be read.
+        """
         key = os.path.realpath(path)
         source = self._sources.get(key) or Source(path, self._cells.get(path) or _read_cells(path))
         if path in self.texts:
@@ -264,7 +273,10 @@ class Project:
         return source
 
     def module(self, name: str, level: int, importer: Source) -> Source | None:
-        """Return the file that an import means, None if it is not part of the project."""
+        """Resolve an import to a parsed file, or return None if the module is not part of the project.
+
+        `level` is the number of leading dots of a relative import.
+        """
         key = importer.path.absolute().parent, name, level
         if key not in self._modules:
             self._modules[key] = None
@@ -280,7 +292,10 @@ class Project:
 
     @cached_property
     def quoted_words(self) -> frozenset[str]:
-        """The strings of one word that may reach a parameter, unlike the class in a definition or a query."""
+        """The one-word string literals in the project that may be passed as a class name, with the first letter capitalized.
+
+        Strings that directly follow `"class":`, `.get(` or `.aggregate(` don't count.
+        """
         found = (each for text in self.texts.values() for each in _QUOTED_NAME.findall(text))
         return frozenset(word[0].upper() + word[1:] for before, word in found if not before)
 
@@ -292,7 +307,7 @@ class Project:
 
     @cached_property
     def defines_with_ask(self) -> bool:
-        """True if the project has a method of its own with the name of that clause."""
+        """True if the checked project defines its own function or method named `with_ask`."""
         return any("def with_ask(" in text for text in self.texts.values())
 
     @cached_property
@@ -317,7 +332,10 @@ class Project:
 
 
 def _module_paths(folder: Path, name: str, level: int) -> Iterator[Path]:
-    """Yield where a module may be. Programs run from some folder above their files, which is rarely a package."""
+    """Yield the candidate paths of a module that a file in `folder` imports, most likely first.
+
+    For an absolute import, `folder` and each folder above it may be the root. Folders that are not packages go first.
+    """
     above = [folder, *folder.parents]
     if level:
         roots = above[level - 1 : level]

@@ -1,4 +1,4 @@
-"""Tell the calls that start a query from those of other libraries, such as `request.query.get("page")`."""
+"""Distinguish calls that start a Weaviate query from calls of other libraries, such as `request.query.get("page")`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _OF_A_MOCK = re.compile(r"return_value|side_effect|assert_|call(?:ed|_args|_coun
 
 
 def query_kind(call: ast.Call) -> str | None:
-    """Return the method of a call that has the form of a query."""
+    """Return the method name, such as "get" or "delete_objects", if a call looks like a query. Otherwise return None."""
     match call.func:
         case ast.Attribute(
             attr="get" | "aggregate" | "multi_get" | "raw" as kind,
@@ -39,7 +39,10 @@ def query_kind(call: ast.Call) -> str | None:
 
 
 def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
-    """Return True if what is done with a call, its arguments or its receiver show that it is one of this client."""
+    """Return True if a call that looks like a query belongs to the Weaviate client and not to another library.
+
+    The evidence is the call's arguments, its receiver, and the methods that are called on its result.
+    """
     assert isinstance(call.func, ast.Attribute)
     kind, receiver, chained = call.func.attr, ast.unparse(call.func.value), _chained(source, call)
     if not (call.args or call.keywords) or any(map(_OF_A_MOCK.match, chained)):
@@ -58,7 +61,7 @@ def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
 
 
 def _chained(source: Source, node: ast.AST) -> set[str]:
-    """Return the attributes that are read from the result of a call, and from their results."""
+    """Return the names of the attributes and methods that are chained after a call, such as {"with_limit", "do"}."""
     parent = source.parents[node]
     if isinstance(parent, ast.Attribute):
         return {parent.attr} | _chained(source, parent)
@@ -66,7 +69,10 @@ def _chained(source: Source, node: ast.AST) -> set[str]:
 
 
 def is_clause(name: str) -> bool:
-    """Return True for a method of the builders, such as `with_limit`, whose name strings and dicts don't have."""
+    """Return True if `name` is a query builder method with an inner underscore, such as `with_limit`.
+
+    One-word names such as `copy` don't count, because strings and dicts have them too.
+    """
     return "_" in name.strip("_") and (hasattr(GetBuilder, name) or hasattr(AggregateBuilder, name))
 
 

@@ -1,4 +1,4 @@
-"""Mistakes that neither the builders nor the GraphQL schema see: in cursors, in prompts, and with a computed class."""
+"""Check rules that the builders and the GraphQL schema miss: for cursors, prompts, and computed class names."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ _NOT_PROPERTIES = frozenset({"__typename", "_additional", "groupedBy", "meta"})
 
 
 def missing_name(message: str) -> str | None:
-    """Return the property or method of which an error says that it does not exist."""
+    """Return the name of the property or method that an error message reports as missing, or None for other errors."""
     found = _MISSING_NAME.search(message)
     return found[1] if found else None
 
 
 def cursor_errors(document: DocumentNode) -> Iterator[str]:
-    """Yield the arguments that no server takes together with a cursor."""
+    """Yield an error message for each `where`, `sort` or `offset` that a query combines with the cursor `after`."""
     # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/cursor_validator.go
     for query in class_fields(document):
         if isinstance(_argument(query, "after"), str):
@@ -46,9 +46,10 @@ def cursor_errors(document: DocumentNode) -> Iterator[str]:
 
 
 def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject], defined: Collection[str]) -> Iterator[str]:
-    """Yield unknown properties in prompts, and those of a computed class that no class has which it can be.
+    """Yield error messages for unknown properties in prompts, and in queries whose class name is computed.
 
-    The program has definitions of the properties in `defined`, so a class that it creates may have them.
+    With a computed class name, a property is unknown if no class that matches the name has it. `defined` has the
+    properties that the program defines itself. These are not reported, because the program may create such a class.
     """
     for query in class_fields(document):
         name = query.name.value
@@ -75,7 +76,10 @@ def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) ->
 
 
 def _prompt_errors(query: FieldNode, definition: JsonObject) -> Iterator[str]:
-    """Yield the unknown names of a single prompt. In a grouped task, servers take them for text."""
+    """Yield an error message for each `{property}` in a query's single prompt that the class does not have.
+
+    Grouped tasks are not checked, because servers treat braces in them as plain text.
+    """
     additional = [field for each in fields_of(query) if each.name.value == "_additional" for field in fields_of(each)]
     for single in (_argument(field, "singleResult") for field in additional if field.name.value == "generate"):
         prompt = single.get("prompt") if is_object(single) else None

@@ -1,4 +1,4 @@
-"""Values of the right type in place of the computed arguments of a query, so that the builder checks all the others."""
+"""Replace a query's unknown arguments with placeholders of the right type, so that the builder can check the rest."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
 ABOUT_STAND_IN = re.compile("standin|__typename", re.IGNORECASE)
-"""Finds errors that a stand-in has caused. They name its value or its type."""
+"""Matches error messages that a placeholder (a stand-in) caused. These messages name its value or its type."""
 
 _STEPS_OF_AN_ENTRY = 10
-"""They are spent in advance for the builder, which counts none."""
+"""The steps that each argument costs. They pay in advance for the builder's work, which is not counted."""
 _SELECTIONS = frozenset({"field", "gql_query", "properties"})
 _NAMES = {
     "class_name": "the class",
@@ -31,7 +31,7 @@ _ALIASES = {"str": "String", "Media": "String", "int": "Int", "float": "Float", 
 
 
 class NoStandInError(Exception):
-    """Nothing can take the place of a computed value."""
+    """No placeholder is available for an unknown argument, so the call can't be replayed."""
 
 
 class _StandInText(str):
@@ -47,18 +47,24 @@ class _StandInFloat(float):
 
 
 class StandIns:
-    """Fills the holes in the arguments of one call. Those whose numbers are in `omitted` become None."""
+    """Replaces the unknown values in the arguments of one call with placeholders (stand-ins) of the right type.
+
+    Unknown arguments and dict entries are numbered from 0. If the number is in `omitted`, the value becomes None.
+    """
 
     def __init__(self, numbers: Iterator[int], omitted: Collection[int] = ()) -> None:
         self._numbers, self._omitted = numbers, omitted
         self.holes = 0
         self.hidden: list[str] = []
-        """What is computed besides values: a class, a property, a filter or a whole dict."""
+        """Descriptions of the unknown parts that limit the check, such as "the class", "a property" or "a filter"."""
         self.hides_syntax = False
         """True if a part of a GraphQL text is computed, outside of its strings."""
 
     def entry(self, key: str, value: Any, types: str | None = None) -> Any:
-        """Fill an argument or an entry of a dict. `types` is an annotation; by default, the generated tables say."""
+        """Return the value of an argument or dict entry, with its unknown parts replaced by placeholders.
+
+        `types` is the parameter's type annotation. By default, the type of `key` in the generated tables is used.
+        """
         spend(_STEPS_OF_AN_ENTRY)
         if is_unknown(value):
             self.holes += 1
@@ -118,7 +124,11 @@ class StandIns:
 
 @cache
 def _types_of_keys() -> dict[str, str]:
-    """Return the type of each key of any input. Where inputs differ, an error names the stand-in."""
+    """Return the type of each key of all GraphQL input objects, in one dict.
+
+    A key may have different types in different inputs. A wrong choice causes an error that names the placeholder, and
+    such errors are ignored.
+    """
     tables = default_checker().tables
     inputs = [item for name in sorted(tables.INPUTS, reverse=True) for item in tables.INPUTS[name].items()]
     types = {key: type_.replace("!", "") for key, type_ in inputs}

@@ -1,4 +1,4 @@
-"""The ways through the branches around a query, and which of them a program surely can take."""
+"""Enumerate the execution paths (ways) through the branches around a query, and decide which errors are certain."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from weaviate.cli.check.project_files import Source
 
 Branch: TypeAlias = "tuple[Hashable, bool]"
-"""A test and its result."""
+"""One side of a condition: the key of the condition, and its result."""
 
 _MOST_WAYS, _MOST_ROUNDS = 64, 60
 _STEPS_OF_A_TEST = 15
@@ -27,61 +27,72 @@ _OPPOSITES: dict[type[ast.cmpop], type[ast.cmpop]] = {ast.IsNot: ast.Is, ast.Not
 
 
 class TooLongError(Exception):
-    """There are too many ways, or one has too many statements."""
+    """There are too many execution paths to a query, or one path has too many statements."""
 
 
 @dataclass
 class Goal:
-    """The call that starts a query. Ways to it begin in its own function, or in the one that has `caller`."""
+    """The query to analyze, identified by the call that starts it.
+
+    Execution paths begin in the function that contains `call`, or in the function that contains `caller` if it is
+    given.
+    """
 
     source: Source
     call: ast.Call
     caller: ast.Call | None = None
     for_tests: set[Cause] = field(default_factory=set["Cause"])
-    """The statements of long blocks that may decide a test on some way."""
+    """The skipped statements of long blocks that may decide a condition on some path, and so must be evaluated."""
 
     @cached_property
     def around(self) -> set[ast.AST]:
-        """The calls, and all nodes that contain them."""
+        """The syntax nodes `call` and `caller`, and all of their ancestors."""
         return {node for call in (self.call, self.caller or self.call) for node in (call, *self.source.ancestors(call))}
 
 
 class Way:
-    """One way to a goal and beyond it. `given` has the results of some tests; the others hold at first."""
+    """One execution path through the code around a query, with the results of the conditions along it.
+
+    `given` fixes the results of some conditions. Other unknown conditions are assumed to be true, and listed in `open`.
+    `followed` has the statements, calls and names to evaluate.
+    """
 
     def __init__(self, goal: Goal, followed: set[Cause], given: Mapping[Hashable, bool]) -> None:
         self.goal, self.around = goal, goal.around
         self.traces: list[Trace] = []
         self.needs: dict[Cause, set[Cause]] = {}
-        """For each call, the others that must be followed with it."""
+        """For each skipped call or statement, the other causes that must be evaluated together with it."""
         self.passed_over: set[Cause] = set()
-        """The statements of long blocks that this way did not follow, although they bind a name that it has read."""
+        """The skipped statements of long blocks that bind a variable which this path reads or has set."""
         self.results: dict[Hashable, bool] = {}
         self.open: list[Hashable] = []
-        """The tests whose other result is still to be taken."""
+        """The conditions that were assumed to be true, and whose false branch still needs a path of its own."""
         self.written: set[Branch] = set()
-        """The branches on this way that have code, unlike a missing `else`."""
+        """The branches on this path that contain code. A missing `else` does not count."""
         self.tested: set[str] = set()
-        """The strings in the tests on this way, as in `if client.schema.exists("Draft")`."""
+        """The strings in the conditions on this path, such as "Draft" in `if client.schema.exists("Draft")`."""
         self.subjects: dict[Hashable, set[str]] = {}
         self.followed, self._given = followed, given
         self._origins: dict[str, ast.AST] = {}
 
     def follows(self, cause: Cause) -> bool:
-        """Return True if a name is to be looked up, or a statement or call to be entered."""
+        """Return True if the interpreter should evaluate this name, statement or call instead of treating it as unknown."""
         return cause in self.followed or cause in self.around
 
     def note_query(self, trace: Trace) -> None:
-        """Keep a query if it starts at the call of this way."""
+        """Add a recorded query to `traces` if it starts at the call that is being analyzed."""
         if trace.steps[0].place == (self.goal.source, self.goal.call):
             self.traces.append(trace)
 
     def note_binding(self, name: str, origin: ast.AST) -> None:
-        """Note where a variable got its value."""
+        """Record the syntax node that last gave a variable its value."""
         self._origins[name] = origin
 
     def decide(self, node: ast.If | ast.IfExp) -> bool | None:
-        """Return whether an unknown test holds on this way, None if that does not matter to the query so far."""
+        """Choose the result of an `if` condition whose value is unknown. Equal conditions get the same result on a path.
+
+        Return None if the branches don't affect the query so far, and can be skipped.
+        """
         spend(_STEPS_OF_A_TEST)
         test, is_negated = _positive(node.test)
         names = [inner.id for inner in ast.walk(test) if isinstance(inner, ast.Name)]
@@ -100,7 +111,7 @@ class Way:
         return holds
 
     def choose(self, node: ast.AST, subject: ast.expr | None = None) -> bool:
-        """Return whether this way takes a case of `match`, or the second round of a loop."""
+        """Return True if this execution path takes a case of `match`, or runs a loop a second time."""
         if node not in self.results:
             self._take(node, subject, True if subject and node in self.around else None)
         if self.results[node]:
@@ -108,7 +119,11 @@ class Way:
         return self.results[node]
 
     def _only_side(self, node: ast.AST, blocks: Mapping[bool, Sequence[ast.AST]]) -> bool | None:
-        """Return the side that has the query, or the other one of a side that raises or leaves before the query."""
+        """Return the branch of an `if` that a path must take to reach the query, or None if both branches are possible.
+
+        True is the body, and False is the `else`. A branch is required if it contains the query, or if the other branch
+        raises or exits before the query.
+        """
         parents = self.goal.source.parents
         siblings = [each for each in self.around if node in parents and parents.get(each) is parents[node]]
         is_before = any(_position(each) > _position(node) for each in siblings)
@@ -127,7 +142,10 @@ class Way:
             self.open.append(key)
 
     def _subjects(self, node: ast.AST, seen: set[str]) -> set[str]:
-        """Return what a test is about: `mode` for `mode == "a"`, `args.get("year")` for `not args.get("year")`."""
+        """Return the variables and lookups that a condition depends on, as source text.
+
+        For example, `mode == "a"` gives `mode`, and `not args.get("year")` gives `args.get('year')`.
+        """
         spend()
         match node:
             case ast.Name(id=name):
@@ -150,7 +168,7 @@ def _position(node: ast.AST) -> tuple[int, int]:
 
 
 def _positive(test: ast.expr) -> tuple[ast.expr, bool]:
-    """Return a test without its negation, and whether it had one."""
+    """Return a condition without its negation, and True if it was negated: `a != b` gives `a == b` and True."""
     match test:
         case ast.UnaryOp(op=ast.Not()):
             inner, is_negated = _positive(test.operand)
@@ -162,10 +180,11 @@ def _positive(test: ast.expr) -> tuple[ast.expr, bool]:
 
 
 def all_ways(goal: Goal, follow: Callable[[Way], object], before: Sequence[Way] = ()) -> list[Way]:
-    """Return the ways that reach a goal. `follow` goes one.
+    """Return the execution paths that reach a query. `follow` evaluates one path.
 
-    Each round follows what made a part of the query unknown in the round before, until there would be too many ways.
-    The ways `before` to the same query save rounds.
+    The analysis runs in rounds. Each round also evaluates the code that left a part of the query unknown in the
+    previous round, until nothing is left or there are too many paths. `before` has earlier paths to the same query,
+    which save rounds.
     """
     called = getattr(goal.caller, "func", None)
     followed: set[Cause] = {name_of(called) or ""} if called else set()
@@ -202,10 +221,11 @@ def _round(goal: Goal, followed: set[Cause], follow: Callable[[Way], object]) ->
 
 
 def is_certain(failing: Collection[Way], reaching: Sequence[Way]) -> bool:
-    """Return True if a line is wrong on all ways that reach it, or on all of those through one branch.
+    """Return True if a line fails on all execution paths that reach it, or on all such paths through one branch.
 
-    Tests may depend on each other in ways that can't be seen, so a single way proves nothing. But someone wrote each
-    branch for a case that occurs. A branch is no proof if its test is about the same thing as one that guards the line.
+    Conditions may depend on each other invisibly, so one failing path may be impossible and proves nothing. But each
+    branch that has code is assumed to run sometimes. A branch does not count if its condition depends on the same
+    variable as a condition that guards the line.
     """
     if len(failing) == len(reaching):
         return True
@@ -217,6 +237,6 @@ def is_certain(failing: Collection[Way], reaching: Sequence[Way]) -> bool:
 
 
 def _overlap(first: set[str], second: set[str]) -> bool:
-    """Return True if two tests have a subject in common, or one is about a part of the other's: `job`, `job.kind`."""
+    """Return True if two sets of expressions share an expression, or have a pair such as `job` and `job.kind`."""
     pairs = (sorted((one, other), key=len) for one in first for other in second)
     return any(f"{long}.".startswith((f"{short}.", f"{short}[")) for short, long in pairs)
