@@ -1,4 +1,4 @@
-"""Evaluate one execution path through the function around a query, on its syntax tree, without running any code.
+"""Evaluate one execution path through the function around a query, on its syntax tree. The program is not run.
 
 Calls, branches, loops and names from other scopes are evaluated only if they are in `Way.followed`. Otherwise they give
 an unknown value (`Computed`) that names them as its cause. So only the branches that a query depends on take time. The
@@ -159,7 +159,7 @@ class Interpreter:
                 self._skip(node)
 
     def _skip(self, node: ast.AST) -> Any:
-        """Skip a statement or expression, and mark the variables that it may change as unknown. Return an unknown value."""
+        """Skip a statement or expression, and mark the variables it may change as unknown. Return an unknown value."""
         names, unknown = self._frame.names, computed(cause=node)
         used, bound = self._frame.scope.source.names_in(node)
         spend(len(used) + len(bound))
@@ -217,7 +217,10 @@ class Interpreter:
         self._block(node.orelse)
 
     def _try(self, node: ast.Try | ast.TryStar) -> None:
-        """Evaluate a `try` statement as if nothing raises. If the query is in an `except` block, evaluate that block."""
+        """Evaluate a `try` statement as if nothing raises.
+
+        If the query is in an `except` block, skip the body and evaluate that block.
+        """
         handler = next((handler for handler in node.handlers if handler in self._way.around), None)
         try:
             if handler is None:
@@ -426,7 +429,7 @@ class Interpreter:
         return computed() if step.name in {"raw", "delete_objects"} else trace
 
     def _enter(self, callee: Any, args: list[Any], keywords: dict[str, Any]) -> Any:
-        """Evaluate a call of a function or class that the project defines. Return `NotImplemented` if that is impossible."""
+        """Evaluate a call of a function or class that the project defines. Return `NotImplemented` if unsupported."""
         if not isinstance(callee, Defined) or callee.is_instance:
             return NotImplemented
         node, running = callee.scope.node, self._lookup.frames.get(callee.scope)

@@ -119,7 +119,7 @@ def causes_of(value: Any) -> set[Cause]:
 
 
 def is_unknown(value: Any) -> bool:
-    """Return True for a value with no known content. Recorded queries, definitions and imports also count as unknown."""
+    """Return True if not even a value's type is known, and also for recorded queries, definitions and imports."""
     return isinstance(value, (Trace, Defined, Imported)) or (isinstance(value, Computed) and value == HOLE)
 
 
@@ -213,7 +213,7 @@ def joined(parts: list[Any]) -> Any:
 
 
 def as_text(value: Any) -> Any:
-    """Prepare a value for string formatting: keep strings and known values, and replace others with an unknown value."""
+    """Prepare a value for string formatting. Strings and known values are kept, and other values become unknown."""
     return value if isinstance(value, str) or is_known(value) else computed(value)
 
 
@@ -282,7 +282,7 @@ def default_of(name: str, args: Sequence[Any], keywords: Mapping[str, Any]) -> A
 
 
 class _FormatterWithoutAttributes(Formatter):
-    """A `str.format` that rejects attribute access, through which a checked file could read this process's environment."""
+    """A `str.format` without attribute access, which would let a checked file read this process's environment."""
 
     def get_field(self, field_name: str, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
         if "." in re.sub(r"\[[^]]*\]", "", field_name):

@@ -52,7 +52,7 @@ class NameLookup:
         return statement is not None
 
     def _recall(self, frame: Frame, name: str) -> None:
-        """If a variable has no value yet, set it to an unknown value whose cause is the skipped statement that binds it."""
+        """If a variable has no value yet, mark it as unknown because of the last skipped statement that binds it."""
         if name not in frame.names:
             any(self.unbind(frame, name, gap) for gap in reversed(frame.gaps))
 
@@ -69,7 +69,10 @@ class NameLookup:
         return self._shared(scope, name)
 
     def attribute(self, owner: Any, name: str) -> Any:
-        """Return the value of an attribute of a module, class or object in the checked code. The value may be unknown."""
+        """Return the value of an attribute of a module, class or object in the checked code.
+
+        The result is a `Computed` if the value can't be determined.
+        """
         if name == "value" and type(owner) is str:  # the member of an enum
             return owner
         if not isinstance(owner, (Defined, Imported)) or not self._way.follows(f".{name}"):

@@ -292,7 +292,7 @@ class Project:
 
     @cached_property
     def quoted_words(self) -> frozenset[str]:
-        """The one-word string literals in the project that may be passed as a class name, with the first letter capitalized.
+        """The one-word string literals in the project that may be passed as a class name, with a capital first letter.
 
         Strings that directly follow `"class":`, `.get(` or `.aggregate(` don't count.
         """

@@ -25,7 +25,7 @@ _OF_A_MOCK = re.compile(r"return_value|side_effect|assert_|call(?:ed|_args|_coun
 
 
 def query_kind(call: ast.Call) -> str | None:
-    """Return the method name, such as "get" or "delete_objects", if a call looks like a query. Otherwise return None."""
+    """Return the method name, such as "get" or "delete_objects", if a call looks like a query, or else None."""
     match call.func:
         case ast.Attribute(
             attr="get" | "aggregate" | "multi_get" | "raw" as kind,

@@ -76,7 +76,7 @@ class Way:
         self._origins: dict[str, ast.AST] = {}
 
     def follows(self, cause: Cause) -> bool:
-        """Return True if the interpreter should evaluate this name, statement or call instead of treating it as unknown."""
+        """Return True if the interpreter should evaluate this name, statement or call and not leave it unknown."""
         return cause in self.followed or cause in self.around
 
     def note_query(self, trace: Trace) -> None:
@@ -89,7 +89,7 @@ class Way:
         self._origins[name] = origin
 
     def decide(self, node: ast.If | ast.IfExp) -> bool | None:
-        """Choose the result of an `if` condition whose value is unknown. Equal conditions get the same result on a path.
+        """Choose the result of an unknown `if` condition on this path. Equal conditions get the same result.
 
         Return None if the branches don't affect the query so far, and can be skipped.
         """

@@ -128,7 +128,7 @@ class SchemaBuilder:
         return {key: GraphQLField(GraphQLList(rows[key]), self._types.arguments(key, traits, owner)) for key in rows}
 
     def _properties(self, class_name: str) -> tuple[dict[str, GraphQLField], dict[str, GraphQLField]]:
-        """Return two dicts of GraphQL fields for a class's properties: the first for `Get`, the second for `Aggregate`."""
+        """Return two dicts of GraphQL fields for a class's properties: one for `Get` and one for `Aggregate`."""
         fields: dict[str, GraphQLField] = {}
         metrics: dict[str, GraphQLField] = {}
         for property_ in self._classes[class_name].get("properties") or ():

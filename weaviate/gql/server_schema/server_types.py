@@ -206,7 +206,7 @@ class ServerTypes:
         return graphql.GraphQLField(type_, arguments, deprecation_reason=member.deprecation)
 
     def _inputs(self, kind: type[Any], key: str, traits: frozenset[str] | None, owner: str) -> dict[str, Any]:
-        """Return the arguments or input fields of the table entry `key`, as instances of the graphql-core class `kind`."""
+        """Return the arguments or input fields of the table entry `key`, as instances of the class `kind`."""
         return {name: kind(self._type(member.type, owner, "")) for name, member in self._members(key, traits).items()}
 
     def _type(self, reference: str, owner: str, label: str) -> Any:
