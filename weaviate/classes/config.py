@@ -1,4 +1,4 @@
-"""Tells programs for weaviate-client 4, which has a module of this name, that they have another package."""
+"""Raise a helpful `ImportError` in programs that expect weaviate-client 4, which has a module of this name."""
 
 from weaviate.version import V4_NAME
 

@@ -1,6 +1,6 @@
 """Properties in queries, with the filters, sort orders and metrics that each data type offers.
 
-Generated modules and pickles also look here for the names of `typed_conditions` and `property_paths`.
+This module also re-exports names from `typed_conditions` and `property_paths`, for generated modules and pickles.
 """
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
@@ -44,7 +44,7 @@ T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
 
 Boosted: TypeAlias = Any
-"""A `str` such as "title^2". With that type, mypy would refuse it among the names that a class has."""
+"""A boosted property name such as "title^2". As a `str`, mypy would reject it where property names are checked."""
 
 
 def _refuse_nested(property_: Selectable[Any], reason: str) -> None:
@@ -60,7 +60,7 @@ class HasValue(Protocol[T_co]):
 
 
 class Value(Selectable[R], Generic[R, T]):
-    """A value of type `T` that can only be selected."""
+    """A query expression for a value of type `T` that can be selected, but not used in filters or sorts."""
 
     __slots__ = ()
 
@@ -70,7 +70,7 @@ class Value(Selectable[R], Generic[R, T]):
 
 
 class Filterable(Selectable[R]):
-    """A property that filters can search for missing values."""
+    """A query expression for a property that can be used in filters. It provides `is_null`."""
 
     __slots__ = ()
 
@@ -80,11 +80,14 @@ class Filterable(Selectable[R]):
     __hash__ = object.__hash__
 
     def _comparisons(self) -> str:
-        """Return what to write in place of `==`."""
+        """Return the alternative to `==` that the error message suggests for this kind of property."""
         return ".contains_any([...])"
 
     def is_null(self, value: bool = True) -> Condition[R]:
-        """Match objects without a value, or with one if `value` is False. The class needs `indexNullState`."""
+        """Match objects where the property is null, or not null if `value` is False.
+
+        The class needs `indexNullState`.
+        """
         return self._condition("IsNull", "valueBoolean", value)
 
     def _condition(self, operator: str, key: str, value: Any) -> Condition[R]:
@@ -97,7 +100,7 @@ class Filterable(Selectable[R]):
 
 
 class Sized(Filterable[R]):
-    """A property with a length."""
+    """A query expression for a text or list property, which can be filtered by its length."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -112,7 +115,8 @@ class Sized(Filterable[R]):
 class Sortable(Filterable[R]):
     """A property that can be sorted by.
 
-    Each kind names this base again. Otherwise mypy takes a dict of different kinds for one of `object`.
+    Subclasses list this base again, even if they already inherit it. Otherwise mypy infers `object` for the values of a
+    dict that has properties of different types.
     """
 
     __slots__ = ()
@@ -160,7 +164,7 @@ class Comparable(Sortable[R], Generic[R, T]):
         return self._contains("ContainsAny", values)
 
     def contains_none(self, values: SequenceNotStr[T]) -> Condition[R]:
-        """Match objects whose value is none of these. Needs server 1.33."""
+        """Match objects whose value is none of these. Needs server 1.33 or later."""
         return self._contains("ContainsNone", values)
 
     def _compare(self, operator: str, value: T) -> Condition[R]:
@@ -184,7 +188,7 @@ class UuidExpression(Comparable[R, uuid.UUID | str], Sortable[R]):
 
 
 def _words(text: Any) -> Any:
-    """Mark a text as words. Other values stay as they are, for the checks of the filter."""
+    """Wrap a string in `Words`, so that a filter compares it word by word. Return other values unchanged."""
     return Words(str.__str__(text)) if isinstance(text, str) else text
 
 
@@ -200,8 +204,8 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     def has_words(self, text: str) -> Condition[R]:
         """Match texts that have all words of `text`, in any order. The tokenization says what a word is.
 
-        This is what servers do for `==`. With the tokenization "field", the whole value is one word. Unlike
-        `==`, it also compares words in a call with `exact=True`.
+        Servers evaluate `==` in the same way. With the tokenization "field", the whole value is one word. Unlike `==`,
+        it also compares words in a call with `exact=True`.
         """
         return self._compare("Equal", _words(text))
 
@@ -268,7 +272,7 @@ class DateExpression(Comparable[R, datetime.datetime], Sortable[R]):
 
 
 class _ListMetrics:
-    """The attribute `agg` of a list, which has the metrics of its items."""
+    """The descriptor for `agg` on a list property. It returns the metrics for the type of the list's items."""
 
     @overload
     def __get__(self, instance: ListExpression[R, str], owner: object) -> TextMetrics[R]: ...
@@ -285,7 +289,7 @@ class _ListMetrics:
 
 
 class ListExpression(Sized[R], Generic[R, T]):
-    """A list in a query. `<`, `<=`, `>` and `>=` match lists that have such an item."""
+    """A list property in a query. `<`, `<=`, `>` and `>=` match if at least one item satisfies the comparison."""
 
     __slots__ = ()
 
@@ -309,7 +313,7 @@ class ListExpression(Sized[R], Generic[R, T]):
         return self._condition("Like", "valueText", pattern)
 
     def has_words(self: ListExpression[R, str], text: str) -> Condition[R]:
-        """Match lists whose texts have all words of `text` between them. The tokenization says what a word is."""
+        """Match lists in which every word of `text` occurs in some item. The tokenization says what a word is."""
         return self._condition("Equal", "valueText", _words(text))
 
     def boost(self: ListExpression[R, str], factor: float) -> Boosted:
@@ -325,7 +329,7 @@ class ListExpression(Sized[R], Generic[R, T]):
         return self._contains("ContainsAll", values)
 
     def contains_none(self, values: SequenceNotStr[T]) -> Condition[R]:
-        """Match lists that contain none of these values. Needs server 1.33."""
+        """Match lists that contain none of these values. Needs server 1.33 or later."""
         return self._contains("ContainsNone", values)
 
     if TYPE_CHECKING:
@@ -360,7 +364,7 @@ class GeoExpression(Filterable[R]):
         return ".within(metres, latitude, longitude)"
 
     def _field(self) -> SelectionNode:
-        """Return the selection of both coordinates."""
+        """Return the GraphQL field that selects the latitude and the longitude."""
         return field(self._name, field("latitude"), field("longitude"))
 
     if TYPE_CHECKING:
@@ -375,13 +379,16 @@ class PhoneExpression(Value[R, PhoneNumber]):
     _is_property: Literal[True]
 
     def _field(self) -> SelectionNode:
-        """Return the selection of all parts of the number."""
+        """Return the GraphQL field that selects all parts of the phone number."""
         parts = ("input", "defaultCountry", "countryCode", "national", "internationalFormatted", "nationalFormatted")
         return field(self._name, *map(field, (*parts, "valid")))
 
 
 def group_value(property_: Selectable[Any], group: JsonObject | None) -> Any:
-    """Return the Python value that a group has in common. Servers send it as a string, whatever the data type is."""
+    """Convert the value that a group was grouped by from the server's string to the property's Python type.
+
+    `group` is the `groupedBy` dict of a result. Raises `KeyError` if the results are not grouped by this property.
+    """
     name = own_name(property_, "a group")
     if group is None or (group.get("path") or [name]) != [name]:
         raise KeyError(f"the results are not grouped by {name}")

@@ -1,7 +1,7 @@
-"""Every typed object knows its uuid, also where its query does not select it.
+"""Give every typed result its uuid, even if the query does not select the uuid.
 
-Such a uuid is added when the query is sent, and kept beside the object's JSON. So `build()`, `to_dict()`, `==` and the
-responses of web services show only what the program selected.
+The uuid is added to the selection when the query is sent, and is stored outside the object's JSON. So `build()`,
+`to_dict()`, `==` and the responses of web services show only what the program selected.
 """
 
 from __future__ import annotations
@@ -22,11 +22,11 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 Place: TypeAlias = tuple[tuple[str, str], ...]
-"""The references and classes that lead to objects in a result. The objects of the query itself have none."""
+"""The path to objects in a result, as (reference, class) pairs. The path of the top-level objects is empty."""
 
 
 def places_without_uuid(selections: Iterable[SelectionNode]) -> list[Place]:
-    """Return the objects that a selection reaches and whose uuids it does not select."""
+    """Return the reference paths at which a query selects objects without their uuids. `()` is the top level."""
     has_uuid: dict[Place, bool] = {}
     _visit(selections, (), has_uuid)
     return [place for place, is_selected in has_uuid.items() if not is_selected]
@@ -46,7 +46,7 @@ def _visit(selections: Iterable[SelectionNode], place: Place, has_uuid: dict[Pla
 
 
 def uuid_selection(place: Place) -> SelectionNode:
-    """Return the selection of the uuids at a place."""
+    """Return the GraphQL field that selects `_additional { id }` at the end of the reference path `place`."""
     node = field_node("_additional", [field_node("id")])
     for reference, class_name in reversed(place):
         node = field_node(reference, [fragment_node(class_name, [node])])
@@ -54,7 +54,7 @@ def uuid_selection(place: Place) -> SelectionNode:
 
 
 def with_uuids_aside(row: JsonObject, places: Sequence[Place]) -> JsonObject:
-    """Return a row whose JSON lacks the uuids at these places."""
+    """Return a copy of a result row, with the uuids at `places` moved from `_additional` to `Identified.uuid`."""
     result = Identified(row)
     for reference in {place[0][0] for place in places if place}:
         if linked := row.get(reference):
@@ -70,5 +70,8 @@ def with_uuids_aside(row: JsonObject, places: Sequence[Place]) -> JsonObject:
 
 
 def _behind(reference: str, item: JsonObject, places: Iterable[Place]) -> list[Place]:
-    """Queries select `__typename` only behind references to several classes."""
+    """Return the reference paths that continue into the linked object `item`, without their first step.
+
+    An item without `__typename` matches any class, because only references to several classes select that field.
+    """
     return [place[1:] for place in places if place and place[0] == (reference, item.get("__typename", place[0][1]))]

@@ -35,7 +35,7 @@ class Metric(Generic[R, T_co]):
         self._limit = limit
 
     def node(self) -> SelectionNode:
-        """Return the selection of the metric."""
+        """Return the GraphQL field that selects this metric, such as `wordCount { mean }`."""
         from weaviate.gql.argument_checker import int_value
         from weaviate.gql.document import argument_node, field_node
 

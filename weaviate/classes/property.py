@@ -46,11 +46,11 @@ class TypedProperty:
             instance._assign(self, value)
 
     def belongs_to(self, collection: str) -> bool:
-        """Return True if the property was reached through a typed class for this class of the server."""
+        """Return True if this property has been accessed on a typed class for the server's class `collection`."""
         return any(getattr(owner, "__collection__", None) == collection for owner in self._expressions)
 
     def expression(self, step: Any) -> Any:
-        """Return the query expression, behind a reference if `step` is one."""
+        """Return the query expression for this property. `step` is the reference or nested object it is in, or None."""
         expression = self._new_expression(step)
         expression._property = self
         return expression
@@ -59,18 +59,18 @@ class TypedProperty:
         return self.expression_type(self.name, step, self.codec.filter_key)
 
     def encode(self, value: Any) -> Any:
-        """Return the JSON for a Python value. `TypeError` for a value of the wrong type."""
+        """Return the JSON for a Python value. Raises `TypeError` for a value of the wrong type."""
         raw = self.codec.encode(value)
         if raw is None:
             raise self.wrong_type(value, self.codec.expected)
         return raw
 
     def payload(self, raw: Any) -> Any:
-        """Return the JSON to send for JSON that was received."""
+        """Convert JSON that was read from the server to the JSON for writing it back. By default, nothing changes."""
         return raw
 
     def items(self, value: Any, expected: str) -> list[Any]:
-        """Return the items of a list, tuple or set. `TypeError` for anything else, such as a str."""
+        """Return the items of a list, tuple or set. Raises `TypeError` for a str, bytes, a dict or a non-iterable."""
         if isinstance(value, (str, bytes, dict)) or not hasattr(value, "__iter__"):
             raise self.wrong_type(value, expected)
         return list(value)
@@ -86,7 +86,10 @@ class MutableProperty(TypedProperty):
 
     @abstractmethod
     def decode(self, raw: Any, *, complete: bool) -> Any:
-        """Return the list or object for JSON. `complete` is False for the result of a query."""
+        """Decode JSON into a list or a nested object.
+
+        `complete` is False for a query result, which may lack properties.
+        """
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,7 +145,7 @@ class PhoneNumber:
 
 @dataclass(frozen=True, slots=True)
 class Codec:
-    """The conversion of one type of value.
+    """The functions that convert one data type between Python values and JSON.
 
     `expected` describes the type in errors, `filter_key` is the key of values in filters. `encode` returns None for a
     value of another type. Without `decode`, the Python value is the JSON.

@@ -23,7 +23,7 @@ Target_contra = TypeVar("Target_contra", contravariant=True)
 
 
 class Step(Generic[R, Target_contra]):
-    """A reference followed to one of its classes."""
+    """One step in the path to a property: a cross-reference, and the target class that it is followed to."""
 
     __slots__ = ("_collection", "_reference", "_with_typename")
 
@@ -33,19 +33,19 @@ class Step(Generic[R, Target_contra]):
         self._with_typename = with_typename
 
     def path(self) -> list[str]:
-        """Return the path for filters, up to the class."""
+        """Return the filter path of this step, ending with the target class, such as ["hasAuthor", "Author"]."""
         return [*self._reference._path(), self._collection]
 
     def path_to(self, name: str) -> list[str]:
-        """Return the path of a property after this step."""
+        """Return the filter path of the target class's property `name`, such as ["hasAuthor", "Author", "name"]."""
         return [*self.path(), name]
 
     def describe(self) -> str:
-        """Return where such a property is, for errors."""
+        """Return a phrase for error messages that says where the property is."""
         return "behind a reference"
 
     def wrap(self, node: SelectionNode) -> SelectionNode:
-        """Return the selection of `node` behind the reference."""
+        """Wrap a GraphQL field in this reference and all earlier steps: `hasAuthor { ... on Author { name } }`."""
         from weaviate.gql.document import fragment_node
 
         fragment = fragment_node(self._collection, [node])
@@ -64,16 +64,16 @@ class NestedStep(Step[R, Any]):
         super().__init__(owner, "")
 
     def path_to(self, name: str) -> list[str]:
-        """Return the path with a dot: `["details.isbn"]`."""
+        """Return the filter path of the nested property `name`, joined with a dot: `["details.isbn"]`."""
         *references, owner = self._reference._path()
         return [*references, f"{owner}.{name}"]
 
     def describe(self) -> str:
-        """Return where such a property is, for errors."""
+        """Return a phrase for error messages that says where the property is."""
         return "in a nested object"
 
     def wrap(self, node: SelectionNode) -> SelectionNode:
-        """Return the selection of `node` in the nested object."""
+        """Wrap a GraphQL field in this nested object and all earlier steps: `details { isbn }`."""
         owner, step = field(self._reference._name, node), self._reference._step
         return owner if step is None else step.wrap(owner)
 
@@ -83,7 +83,7 @@ class Selectable(Generic[R]):
 
     __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
 
-    # Only for type checkers, which refuse a property or a value of another class in `with_additional`.
+    # Only for type checkers, which reject a property or a value of another class in `with_additional`.
     _owner: R
     _is_property: Any
 
@@ -95,7 +95,7 @@ class Selectable(Generic[R]):
         self._selection: SelectionNode | None = None
 
     def _node(self) -> SelectionNode:
-        """Return the selection, inside the references that lead to the property."""
+        """Return the GraphQL field that selects this property, inside the references and objects that lead to it."""
         node = self._selection
         if node is None:
             node = self._field()
@@ -105,7 +105,7 @@ class Selectable(Generic[R]):
         return node
 
     def _field(self) -> SelectionNode:
-        """Return the selection of the property itself."""
+        """Return the GraphQL field of this property alone, without the references that lead to it."""
         return field(self._name)
 
     def _path(self) -> list[str]:
@@ -118,7 +118,7 @@ class Selectable(Generic[R]):
         return self._name
 
     def path(self) -> list[str]:
-        """Return the path of the property, as the dicts of filters have it."""
+        """Return the property's path, for the key "path" of a filter dict."""
         return self._path()
 
     def __repr__(self) -> str:
@@ -127,14 +127,17 @@ class Selectable(Generic[R]):
     if not TYPE_CHECKING:
 
         def __getattr__(self, name: str) -> Any:
-            """Return members by the names that they had up to version 0.3.0, without an underscore."""
+            """Support the attribute names of 0.3.0 and earlier, such as `step` for `_step`."""
             if name in {"field", "filter_key", "kind", "node", "step", "targets"}:
                 return getattr(self, f"_{name}")
             return object.__getattribute__(self, name)
 
 
 def own_name(property_: Selectable[Any], use: str) -> str:
-    """Return the name of a property. Raises `QueryValueError` for a nested or referenced one: a name can't tell it."""
+    """Return the name of a top-level property. Raises `QueryValueError` for a nested or referenced property.
+
+    `use` names the clause in the error message, such as "bm25".
+    """
     if property_._step is not None:
         place = f"{'.'.join(property_._path())} is {property_._step.describe()}"
         raise QueryValueError(f"{place}, and {use} takes only properties of the class itself")

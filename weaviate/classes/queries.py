@@ -52,7 +52,10 @@ if TYPE_CHECKING:
     OtherText = typing_extensions.TypeVar("OtherText", bound=str, default=AnyName)
     """The type of strings that a clause accepts besides the known ones. On a `TypedClient`, it is `Never`."""
     Tenancy_co = typing_extensions.TypeVar("Tenancy_co", covariant=True, default=AnyName)
-    """On a `TypedClient`, whether the query lacks its tenant. The default makes every query fit `TypedGet[Article]`."""
+    """Tracks whether a query of a `TypedClient` still needs a tenant.
+
+    The default lets any query be a `TypedGet[Article]`.
+    """
     Checks_co = typing_extensions.TypeVar("Checks_co", covariant=True, default=checks.NoChecks)
     """On a `TypedClient`, the names and dicts that the clauses take. See `checks.pyi`."""
     Ready: TypeAlias = "checked_queries.Ready"
@@ -64,7 +67,7 @@ else:
     Checks_co = TypeVar("Checks_co", covariant=True)
 
 Selection: TypeAlias = Sequence[Selectable[A] | Path[A] | type[A]] | Selectable[A]
-"""Properties to select. A class stands for all that `get` selects by default, and so does `.on(Author)`."""
+"""The properties to select. A class, or a path such as `.on(Author)`, selects its uuid and its default properties."""
 
 Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
 """An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
@@ -81,11 +84,11 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
     def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
-        """Add a filter: objects must match it and the earlier ones. It can be the first. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
         return super().and_where(content.content if isinstance(content, Condition) else content)
 
     def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName]]) -> Self:
-        """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
         return super().with_near_object(_near_object(content, self._class_name), **options)
 
     def check_tenant(self) -> None:
@@ -116,10 +119,10 @@ class TypedGetQuery(
 ):
     """A query for objects of a typed class, without `do`: the base of `TypedGet` and `AsyncTypedGet`.
 
-    A function that serves both takes and returns `TypeVar("Query", bound=TypedGetQuery[Article])`.
+    To write a function for both sync and async queries, use `TypeVar("Query", bound=TypedGetQuery[Article])`.
     """
 
-    _reader: ResultReader | None = None  # pickles of 0.3.0 lack these two
+    _reader: ResultReader | None = None  # pickles of 0.3.0 lack this attribute and the next
     _has_default_selection = False
 
     def __init__(
@@ -142,9 +145,9 @@ class TypedGetQuery(
             ) from None
 
     def with_additional(self, properties: Any) -> Self:
-        """Select more: `Article.additional.distance`, a list of such values, or what v3's `with_additional` takes.
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
 
-        After `get(Article)` without properties, v3's forms select only what they name, as in v3.
+        After `get(Article)` without properties, a v3 form such as "id" replaces the default selection, as in v3.
         """
         items = properties if is_list_or_tuple(properties) else [properties]
         others = [item for item in items if not isinstance(item, AdditionalField)]
@@ -162,7 +165,7 @@ class TypedGetQuery(
     def with_sort(
         self, content: Ordering[A] | Sequence[Ordering[A]] | Sort | AnyDict | Sequence[Sort | AnyDict]
     ) -> Self:
-        """Sort by `Article.title.asc()`, or a list of such orders. Another call adds to them."""
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
         items: Sequence[Any] = cast("Any", content) if isinstance(content, (list, tuple)) else [content]
         return super().with_sort([item.content if isinstance(item, Ordering) else item for item in items])
 
@@ -173,7 +176,7 @@ class TypedGetQuery(
         *,
         search_operator: AnyDict | None = None,
     ) -> Self:
-        """Search for keywords in all texts, or in some: `[Article.title.boost(2), Article.body]`."""
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
 
     def with_hybrid(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
@@ -291,20 +294,20 @@ class TypedGet(
     @overload
     def with_tenant(self: Self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Query the objects of one tenant. Multi-tenant classes need it."""
+        """Query the objects of one tenant. Required for multi-tenant classes."""
         return super().with_tenant(tenant)
 
     def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
-        `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
-        match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
+        `do` then returns objects of that class, and raises `ResultValueError` if an object lacks a required value.
+        Fields match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
         query: TypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co] = self._into(result_class)
         return query
 
     def do(self: TypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
-        """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the query and return the objects. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
 
@@ -318,7 +321,7 @@ class HasRows(Protocol[T]):
 
 
 class TypedMultiGetQuery(MultiGetQuery[Answer]):
-    """Several queries for typed classes, without `do`."""
+    """The base of builders that combine several queries for typed classes in one request. Subclasses add `do`."""
 
     _raise_errors = True
 
@@ -354,13 +357,13 @@ class TypedMultiGet(TypedMultiGetQuery[Answer], GraphQL[Answer]):
     _kind = TypedGet
 
     def do(self) -> Answer:
-        """Run the queries and return the objects of each. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the queries and return their objects. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenants()
         return super().do()
 
 
 class GroupedBy(NamedTuple):
-    """The property and the value that a group has in common, as strings. `row[Article.published]` is typed."""
+    """The property path and the value of a group, as strings. Use `row[Article.published]` for the typed value."""
 
     path: list[str]
     value: str
@@ -382,7 +385,7 @@ class Aggregated(Generic[A]):
     @overload
     def __getitem__(self, metric: Comparable[A, T] | ListExpression[A, T]) -> T: ...
     def __getitem__(self, metric: Metric[A, Any] | Selectable[A]) -> Any:
-        """Return the value of a metric, or None if no object has one. `KeyError` if it was not selected.
+        """Return the value of a metric, or None if no object has a value. Raises `KeyError` if it was not selected.
 
         For the property that the rows are grouped by, return the value of this group.
         """
@@ -415,14 +418,14 @@ class Aggregated(Generic[A]):
 class TypedAggregateQuery(
     TypedClassQuery[A, "list[Aggregated[A]]", VectorName], AggregateQuery["list[Aggregated[A]]", VectorName]
 ):
-    """A query for metrics of a typed class, without `do`."""
+    """The base of builders for aggregate queries on a typed class. Subclasses add `do`, which sends the query."""
 
     def __init__(self, model: type[A], connection: BaseConnection, *, settings: QuerySettings | None = None) -> None:
         super().__init__(_class_name(model), connection, settings=settings)
         self._use_model(model)
 
     def with_fields(self, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> Self:
-        """Select metrics: `Article.word_count.agg.mean`, or a list of them. Another call adds to them."""
+        """Select metrics, such as `Article.word_count.agg.mean`, or lists of metrics. Each call adds more metrics."""
         for item in metrics:
             self._fields.extend(metric.node() for metric in _metrics(item))
         return self
@@ -440,7 +443,7 @@ class TypedAggregateQuery(
         *,
         search_operator: AnyDict | None = None,
     ) -> Self:
-        """Aggregate all hits of a keyword search, in all texts or in some: `[Article.title, Article.body]`."""
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
 
     def with_hybrid(
@@ -453,13 +456,14 @@ class TypedAggregateQuery(
         fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
-        """Aggregate the results of a hybrid search, for its total and its facets.
+        """Aggregate the results of a hybrid search, to get its total and facets.
 
-        With `depth`, these are exactly the objects that the pages of the same search show. A vector search matches
-        every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer objects.
+        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
+        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
+        objects.
 
         Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
-        those of the vector search. The default is 100 of each.
+        the best results of the vector search. The default is 100 of each.
         """
         names = _names(properties, "hybrid")
         return super().with_hybrid(query, alpha, vector, names, fusion_type=fusion_type, **options)
@@ -493,17 +497,21 @@ class TypedAggregate(
     @overload
     def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Aggregate the objects of one tenant. Multi-tenant classes need it."""
+        """Aggregate the objects of one tenant. Required for multi-tenant classes."""
         return super().with_tenant(tenant)
 
     def do(self: TypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
-        """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the query and return the metrics. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
 
 
 def _expanded(item: Any, model: type[Model]) -> list[Selectable[Any]]:
-    """For a whole class, return the uuid and all properties but references and blobs, which are costly to read."""
+    """Expand one item of a selection into a list of properties. A single property gives a list of itself.
+
+    A whole class, or a class behind a reference, gives the uuid and all properties except references and blobs, which
+    are costly to read.
+    """
     if item is not model and not isinstance(item, Path):
         return [item]
     whole = cast("Any", item)
@@ -528,7 +536,7 @@ def _class_name(model: type[Model]) -> str:
 
 def _names(properties: Sequence[str | Filterable[A]] | None, use: str) -> list[str] | None:
     if properties is None or isinstance(properties, str):
-        return cast("list[str] | None", properties)  # the clause refuses a str
+        return cast("list[str] | None", properties)  # the clause raises an error for a str
     return [item if isinstance(item, str) else own_name(item, use) for item in properties]
 
 
@@ -540,7 +548,7 @@ def _rows(answer: JsonObject, root: str, name: str) -> list[JsonObject]:
 
 
 def _near_object(neighbor: Neighbor, class_name: str) -> UUID | NearObject | AnyDict:
-    """Return the uuid of a typed object, or its beacon if the query is for another class."""
+    """Convert a typed object or `Ref` to its uuid, or to a beacon if it is not of `class_name`. Keep other values."""
     if not isinstance(neighbor, (Model, Ref)):
         return neighbor
     uuid = neighbor.id if isinstance(neighbor, Ref) else uuid_of(neighbor)

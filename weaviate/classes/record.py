@@ -44,7 +44,9 @@ V = TypeVar("V", bound=str)
 
 
 class Origin(NamedTuple):
-    """The source of an object. `selectable` are the additional values that its query could have returned.
+    """The metadata of a typed object about its origin: its tenant, and how it was read or created.
+
+    `selectable` are the additional values that the object's query could have selected.
 
     `uuid` is set if the query did not select it. `has_given_uuid` is True if the program chose the uuid.
     """
@@ -60,14 +62,14 @@ _NEW = Origin()
 
 
 class Identified(dict[str, Any]):
-    """The JSON of a result, with the uuid that its query did not select."""
+    """A result row that carries its uuid as an attribute, because the query did not select the uuid."""
 
     uuid: str | None = None
 
 
 @dataclass_transform(kw_only_default=True)
 class RecordType(type):
-    """The metaclass of everything that has properties. Type checkers derive the constructor from them."""
+    """The metaclass of classes with typed properties. Type checkers derive the constructor from the properties."""
 
     _properties: dict[str, TypedProperty]
     _attributes: dict[str, TypedProperty]
@@ -87,7 +89,7 @@ class RecordType(type):
 
 
 class Properties(metaclass=RecordType):
-    """The properties of a class. Its objects inherit them, and references that lead to it."""
+    """The base of a generated class that declares properties, which a typed class and its reference path inherit."""
 
 
 class Record(metaclass=RecordType):
@@ -123,7 +125,10 @@ class Record(metaclass=RecordType):
         return dict(self._synchronized())
 
     def _resolve(self, property_: TypedProperty) -> Any:
-        """Return the value of a property. Lists and nested objects are kept, so that changes in them are noticed."""
+        """Return the decoded value of a property. Raises `AttributeError` if the query did not select the property.
+
+        Lists and nested objects are cached, so that in-place changes to them can be detected.
+        """
         try:
             raw = self._data[property_.name]
         except KeyError:
@@ -222,7 +227,7 @@ class Record(metaclass=RecordType):
         return record_html(type(self).__name__, self._repr_row_())
 
     def _repr_row_(self) -> dict[str, Any]:
-        """Return all that is known of the object, as tables show it."""
+        """Return the object's known properties and additional values as one row, for tables in notebooks."""
         return _values(self) | {"additional": with_lists(additional_of(self))}
 
 
@@ -243,19 +248,22 @@ _MODELS: dict[tuple[str, str], type[Model]] = {}
 
 
 class TakesAnyKeyword(Protocol):
-    """A class whose constructor is not derived from properties."""
+    """Matches a class whose constructor, as a type checker sees it, accepts any keyword instead of typed properties."""
 
     def __call__(self, *, _any: None) -> object: ...
 
 
 class HasUuidProperty(Protocol):
-    """A class with a property `uuid`."""
+    """Matches a typed class that has its own property named `uuid`."""
 
     def __call__(self, *, uuid: None) -> object: ...
 
 
 class _Uuid:
-    """The attribute `uuid`. The third overload lets mypy accept a class whose constructor shows such a property."""
+    """The descriptor for `uuid`: an object's uuid on an instance, and the expression `additional.id` on the class.
+
+    The third overload lets mypy accept a class that has its own property named `uuid`.
+    """
 
     @overload
     def __get__(self, instance: None, owner: type[A]) -> UuidExpression[A]: ...
@@ -280,7 +288,7 @@ class _Uuid:
 
 
 class ObjectUuid(_Uuid):
-    """The attribute `uuid` of a class without such a property. Declaring it adds it to the constructor's types."""
+    """The `uuid` descriptor for a class with no property named `uuid`. It adds `uuid=` to the constructor's type."""
 
     if TYPE_CHECKING:
 
@@ -293,9 +301,9 @@ class ObjectUuid(_Uuid):
 
 
 class Model(Record, TypedClass):
-    """An object of a class.
+    """The base of generated typed classes. An instance is one object of a Weaviate class.
 
-    The constructor takes properties and `uuid`. The methods that write objects take their vector and tenant.
+    The constructor takes properties and `uuid`. Pass the vector and the tenant to the method that writes the object.
     """
 
     __collection__: ClassVar[str]
@@ -306,7 +314,7 @@ class Model(Record, TypedClass):
     uuid = _Uuid()
     """The uuid of an object that was read or written, and in queries `additional.id`.
 
-    A property with this name comes first.
+    If the class has a property named `uuid`, that property takes precedence.
     """
 
     if TYPE_CHECKING:  # each generated class has its own, with the names of its vectors
@@ -314,11 +322,17 @@ class Model(Record, TypedClass):
 
         @classmethod
         def __tenant__(cls) -> None:
-            """In the stub of `TypedClient`, a multi-tenant class returns `str`."""
+            """Tell type checkers whether the class needs a tenant.
+
+            In the stub of a `TypedClient`, a multi-tenant class returns `str`.
+            """
 
         @classmethod
         def __checks__(cls) -> checks.NoChecks:
-            """In the stub of `TypedClient`, a class returns the types of its clauses."""
+            """Tell type checkers which names and dicts the class's query clauses accept.
+
+            The stub of a `TypedClient` overrides this method for each class.
+            """
             ...
 
     def __init_subclass__(cls) -> None:
@@ -349,7 +363,7 @@ class VectorNames(Generic[A, V]):
 
 
 class WithVectorNames(Protocol[A, V]):
-    """A typed class that tells type checkers the names of its vectors. Those generated before 0.4.0 don't."""
+    """A typed class that tells type checkers the names of its vectors. Classes generated before 0.4.0 don't."""
 
     def __vector_names__(self) -> VectorNames[A, V]: ...
 
@@ -379,7 +393,10 @@ def from_stored(
 
 
 def _with_nulls(kind: type[Record], data: JsonObject, names: Iterable[str]) -> JsonObject:
-    """Return some properties with None for those without a value, also in nested objects. The REST API omits these."""
+    """Return a copy of `data` with None for each missing property in `names`, and for missing nested properties.
+
+    The REST API omits properties without a value.
+    """
     filled = dict.fromkeys(names) | data
     for name, value in data.items():
         nested: type[Record] | None = getattr(kind._properties.get(name), "kind", None)
@@ -401,7 +418,7 @@ def additional_of(record: Record) -> JsonObject:
 
 
 def _values(record: Record) -> dict[str, Any]:
-    """Return the properties by attribute. One that can't be decoded is returned as JSON."""
+    """Return an object's decoded properties by their Python names. A value that can't be decoded stays raw JSON."""
     values: dict[str, Any] = {}
     for name, raw in record._data.items():
         if property_ := type(record)._properties.get(name):
@@ -413,7 +430,7 @@ def _values(record: Record) -> dict[str, Any]:
 
 
 def uuid_of(model: Model) -> str:
-    """Return the uuid of an object. `ValueError` if it is not known."""
+    """Return the uuid of an object. Raises `ValueError` if the uuid is not known."""
     uuid: str | None = additional_of(model).get("id") or model._origin.uuid
     if uuid is None:
         other_way = "" if "uuid" in type(model)._attributes else ", or create it with uuid=..."
@@ -427,12 +444,15 @@ def knows_uuid(model: Model) -> bool:
 
 
 def given_uuid(model: Model) -> str | None:
-    """Return the uuid that the program gave an object. A read or a write gives none: writing it again makes a copy."""
+    """Return the uuid that the program explicitly set on an object, or None.
+
+    A uuid that came from a read or a write does not count, so creating that object again stores a copy.
+    """
     return uuid_of(model) if model._origin.has_given_uuid else None
 
 
 def _give_uuid(model: Model, uuid: Any) -> None:
-    """Set the uuid that writes use. With None, the object has none."""
+    """Set the uuid under which an object will be written. None removes the uuid."""
     own = {} if uuid is None else {"id": get_valid_uuid(uuid)}
     model._origin = model._origin._replace(uuid=None, has_given_uuid=bool(own))
     if added := omit(additional_of(model), "id") | own:
@@ -442,7 +462,7 @@ def _give_uuid(model: Model, uuid: Any) -> None:
 
 
 def payload_of(record: Record) -> JsonObject:
-    """Return all known properties as they are sent."""
+    """Return all known properties of an object as the JSON to send to the server."""
     record._synchronized()
     return _payload(record, record._data)
 
@@ -469,7 +489,7 @@ def require_complete(model: Model) -> None:
 
 
 def mark_stored(model: Model, uuid: str, tenant: str | None) -> None:
-    """Remember the uuid and the tenant of an object that was written, and that it has no changes."""
+    """Record the uuid and the tenant of an object that was just written, and clear its list of changed properties."""
     if tenant != model._origin.tenant:
         model._origin = model._origin._replace(tenant=tenant)
     model._data["_additional"] = additional_of(model) | {"id": uuid}
@@ -492,7 +512,7 @@ def example_of(model: type[Model]) -> str:
 
 
 def find_model(module: str, collection: str) -> type[Model]:
-    """Return the typed class of a module for a class of the server."""
+    """Return the typed class that a generated module defines for the server's class `collection`."""
     try:
         return _MODELS[module, collection]
     except KeyError:

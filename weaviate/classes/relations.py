@@ -103,8 +103,8 @@ class ObjectList(Nesting[N, "list[N]"]):
 class Reference(MutableProperty, Generic[L_co]):
     """References to objects of one or several classes.
 
-    They are set to a list of objects that were read or written, of `Author.ref(uuid)`, or of uuids if only one class is
-    possible.
+    Assign a list of objects that were read or written, or of `Author.ref(uuid)`. If the reference has only one target
+    class, plain uuids work too.
     """
 
     is_reference = True
@@ -139,11 +139,11 @@ class Reference(MutableProperty, Generic[L_co]):
         return [{"beacon": self._beacon(item)} for item in self.items(value, "a list of objects or uuids")]
 
     def decode(self, raw: Any, *, complete: bool) -> Any:  # noqa: ARG002 - only nested objects use it
-        """Return the objects, each with the properties that are known."""
+        """Return typed objects for the JSON of references. An object that is given by a beacon has only its uuid."""
         return [self._object(item) for item in raw]
 
     def payload(self, raw: Any) -> Any:
-        """Return the beacons for JSON that was received."""
+        """Convert references as read from the server to the beacons for writing them back."""
         return [item if "beacon" in item else {"beacon": self._beacon(self._object(item))} for item in raw]
 
     def models(self) -> list[type[Model]]:
@@ -181,7 +181,10 @@ class Behind(Generic[R]):
 
 
 class _PathUuid:
-    """The attribute `uuid`. As in `Model`, the second overload lets mypy accept a class with such a property."""
+    """The descriptor for `uuid` on a class behind a reference. It returns the expression `additional.id`.
+
+    As in `Model`, the second overload lets mypy accept a class that has its own property named `uuid`.
+    """
 
     @overload
     def __get__(self, instance: Path[R], owner: TakesAnyKeyword) -> UuidExpression[R]: ...
@@ -194,7 +197,10 @@ class _PathUuid:
 
 
 class _PathState(Behind[R]):
-    """In `Path`, type checkers would take these for arguments of the constructor, which `_PathUuid` looks at."""
+    """The private attributes of `Path`.
+
+    If `Path` declared them, type checkers would treat them as constructor arguments, which affects `_PathUuid`.
+    """
 
     __slots__ = ("_expressions", "_step")
 
@@ -206,11 +212,11 @@ class Path(_PathState[R], metaclass=RecordType):
     """The properties of a class behind a reference, in a query for `R`."""
 
     uuid = _PathUuid()
-    """The uuid of the objects, which is `additional.id`. A property with this name comes first."""
+    """The uuid of the referenced objects, same as `additional.id`. A property named `uuid` takes precedence."""
 
     @classmethod
     def behind(cls, step: Step[R, Any]) -> Self:
-        """Create the properties behind this reference."""
+        """Create an object whose attributes are the query expressions for this class's properties behind `step`."""
         path = cls.__new__(cls)
         path._step = step
         path._expressions = {}
@@ -226,7 +232,7 @@ class Path(_PathState[R], metaclass=RecordType):
 class ObjectExpression(Selectable[R], Generic[R, T]):
     """A nested object, or a list of them, in a query. Selecting it selects all of its properties.
 
-    They are its attributes: `Article.details.isbn`.
+    The nested properties are attributes of this expression: `Article.details.isbn`.
     """
 
     __slots__ = ("_kind", "_parts")
@@ -244,7 +250,7 @@ class ObjectExpression(Selectable[R], Generic[R, T]):
         return ObjectExpression(self._name, self._step, self._kind, parts)
 
     def _field(self) -> SelectionNode:
-        """Return the selection of the object with its properties."""
+        """Return the GraphQL field that selects the nested object: all properties, or the parts given to `only`."""
         parts = self._parts or [getattr(self._kind, item.attribute) for item in properties_of(self._kind).values()]
         return field(self._name, *(part._node() for part in parts))
 
@@ -255,7 +261,11 @@ class ObjectExpression(Selectable[R], Generic[R, T]):
     else:
 
         def __getattribute__(self, name: str) -> Any:
-            """Return a nested property. Without `--strict`, `name` and `path` keep their meaning for all properties."""
+            """Return the query expression for a nested property, or else a regular attribute.
+
+            Without `--strict`, `name` and `path` are always the regular attributes, even if a nested property has that
+            name.
+            """
             if name.startswith("_") or name == "only":
                 return super().__getattribute__(name)
             found = self._kind._attributes.get(name)
@@ -288,7 +298,7 @@ class HasPath(Protocol[R, LeadsTo_co, Path_co]):
 
 
 class HasOldPath(Protocol[R, LeadsTo_co, Path_co]):
-    """`HasPath` as modules have it that version 0.1.0 generated."""
+    """The equivalent of `HasPath` for modules that version 0.1.0 generated."""
 
     def __through__(self, step: Step[R, LeadsTo_co], /) -> Path_co: ...
 
@@ -330,7 +340,7 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
         return f".on({target}).{'additional.id' if has_own_uuid else 'uuid'} == uuid"
 
     def _field(self) -> SelectionNode:
-        """Return the selection of the uuids."""
+        """Return the GraphQL field that selects the uuids of the referenced objects, for every target class."""
         from weaviate.gql.selection import merge
 
         bare = ReferenceExpression[R, Any](self._name, None, self._targets)

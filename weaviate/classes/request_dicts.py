@@ -32,7 +32,10 @@ _VALUES: dict[str, JsonObject] = {
 
 
 def checked_schema(argument: str, model: type[Model], models: Sequence[type[Model]], ref: str) -> Any:
-    """Return pydantic's description of a dict for "where" or "sort". References can lead to `models`."""
+    """Return a pydantic core schema that validates a filter or sort dict against the typed class `model`.
+
+    `argument` is "where" or "sort". `models` are the classes that cross-references may lead to.
+    """
     from pydantic_core import core_schema
 
     classes = {each.__collection__: definition_of(each) for each in models}
@@ -43,7 +46,10 @@ def checked_schema(argument: str, model: type[Model], models: Sequence[type[Mode
 
 
 def _checked(argument: str, class_name: str, classes: Mapping[str, JsonObject], content: JsonObject) -> JsonObject:
-    """Check a dict as `validation="schema"` does. pydantic reports only a `ValueError`, and passes other errors on."""
+    """Check a filter or sort dict as `validation="schema"` does, and return it.
+
+    Every mistake raises `ValueError`, which pydantic turns into a validation error.
+    """
     try:
         errors = list(argument_errors(class_name, {argument: _node(argument, content)}, classes))
     except WeaviateQueryError as error:
@@ -63,7 +69,7 @@ def _node(argument: str, content: JsonObject) -> ValueNode:
 
 
 def json_schema(argument: str, ref: str, handler: Callable[[Any], JsonObject]) -> JsonObject:
-    """Return the JSON schema of a filter or a sort. `handler` resolves `ref`, by which operands lead back to it."""
+    """Return the JSON schema of a filter or a sort. `handler` resolves `ref`, the recursive reference for operands."""
     from pydantic_core import core_schema
 
     path = {"type": "array", "items": _STRING, "minItems": 1}

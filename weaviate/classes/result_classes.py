@@ -1,4 +1,4 @@
-"""Results as the user's own classes, and objects of these classes as writes."""
+"""Convert query results to the user's pydantic models, dataclasses and attrs classes, and pydantic models to writes."""
 
 from __future__ import annotations
 
@@ -49,12 +49,12 @@ class Field(NamedTuple):
 
     @property
     def container(self) -> Any:
-        """The class that holds the values, such as `list`, or None if the field has a single one."""
+        """The field's container type, such as `list` or `set`, or None if the field holds a single value."""
         return next((found for option in _options(self.annotation) if (found := _container(option))), None)
 
     @property
     def types(self) -> list[Any]:
-        """The types that the value may have, or the items of a list, without None."""
+        """The types that the field's value may have, except None. For a container, these are the types of its items."""
         inner = [(get_args(item) or (Any,))[0] if _container(item) else item for item in _options(self.annotation)]
         return [option for item in inner for option in _options(item) if option is not NoneType]
 
@@ -138,12 +138,15 @@ def require(source: HasValue[T]) -> T:
 
 
 def pick(source: HasValue[T]) -> T | None:
-    """Like `require`, for a value that may be missing: `words: int | None = pick(Article.word_count)`."""
+    """Fill a result class's field from a value that may be missing: `words: int | None = pick(Article.word_count)`."""
     return cast("T", _Choice(source, is_required=False))
 
 
 class _Choice:
-    """The default of a field until its class is created."""
+    """The marker that `require` and `pick` return as a field's default.
+
+    When the class is created, the marker registers itself in `__weaviate_fields__` and sets the real default.
+    """
 
     def __init__(self, source: object, *, is_required: bool) -> None:
         if not isinstance(source, Selectable):
@@ -154,12 +157,15 @@ class _Choice:
     def __set_name__(self, owner: Any, name: str) -> None:
         earlier: dict[str, _Choice] = owner.__dict__.get("__weaviate_fields__", {})
         owner.__weaviate_fields__ = {**earlier, name: self}
-        # For pydantic and its JSON schemas, `...` is no default. Dataclasses need one after another field's default.
+        # For pydantic and its JSON schemas, `...` means required. Dataclasses need one after another field's default.
         setattr(owner, name, ... if self.is_required else None)
 
 
 def _choices(result_class: type[object]) -> dict[str, _Choice]:
-    """Return the choices of a class and its bases. A field that is declared again loses that of the base."""
+    """Return the `require` and `pick` markers of a result class and its bases, by field name.
+
+    A field that a subclass declares again loses the marker of the base class.
+    """
     choices: dict[str, _Choice] = {}
     for base in reversed(result_class.__mro__):
         declared = inspect.get_annotations(base) if choices else {}
@@ -176,7 +182,10 @@ class ResultReader:
     fields: tuple[_FieldReader, ...]
 
     def read(self, record: Record, owner: Record | None = None) -> Any:
-        """Return the result for an object. `owner` is the object that a nested one belongs to."""
+        """Convert a typed object to an instance of the result class. Raises `ResultValueError` if it does not fit.
+
+        For a nested object, `owner` is the object that contains it, which error messages name.
+        """
         owner = record if owner is None or isinstance(record, Model) else owner
         values: dict[str, Any] = {}
         try:
@@ -191,7 +200,7 @@ class ResultReader:
 
 
 class _FieldReader:
-    """Selects and reads one field. `parents` are the result classes around it, its own last."""
+    """Selects and reads one field of a result class. `parents` are the enclosing result classes, innermost last."""
 
     def __init__(
         self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...]
@@ -206,7 +215,7 @@ class _FieldReader:
         self._readers = self._inner_readers(parents)
 
     def selection(self) -> list[SelectionNode]:
-        """Return the fields of the query."""
+        """Return the GraphQL fields that a query must select to fill this field."""
         source: Any = self._source
         if not self._readers:
             return [source._node()]
@@ -219,7 +228,7 @@ class _FieldReader:
     def fill(self, values: dict[str, Any], record: Record, owner: Record) -> None:
         """Add the value of the field to `values`, unless its default applies."""
         value = self._converted(self._stored(self._source, record), owner)
-        if value is None and self._may_be_empty:  # servers don't tell an empty list from a missing one
+        if value is None and self._may_be_empty:  # servers don't distinguish empty and missing lists
             value = self._container()
         if value is None and self._is_required:
             failure = section(additional_of(record), "generate").get("error")
@@ -273,7 +282,11 @@ class _FieldReader:
         return items[0] if items else None
 
     def _inner_readers(self, parents: tuple[type, ...]) -> Mapping[Any, ResultReader]:
-        """Return a reader for each class behind a reference or nested object: the first result class that fits."""
+        """Return a reader for each target class of a reference, or for the class of a nested object.
+
+        Each reader uses the first matching result class in the field's annotation. Other kinds of fields have no
+        readers.
+        """
         source, classes = self._source, [kind for kind in self._types if is_result_class(kind)]
         if not classes or not isinstance(source, (ObjectExpression, ReferenceExpression)):
             return {}

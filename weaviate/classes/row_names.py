@@ -1,4 +1,4 @@
-"""The names in rows that are written to a typed class. Auto-schema would add any other name to the class for good."""
+"""Check field names in rows that are written to a typed class. Auto-schema would add unknown names permanently."""
 
 from __future__ import annotations
 
@@ -29,16 +29,17 @@ _Problem: TypeAlias = tuple[tuple[str, ...], str]
 
 
 class _Unknown(NamedTuple):
-    """A field that a typed class lacks: the properties that lead to it, then its name. `kind` would have it."""
+    """A field that a typed class lacks. `path` ends with the field's name, and `kind` is the class that lacks it."""
 
     path: tuple[str, ...]
     kind: type[Record]
 
 
 class RowNames:
-    """Gives the fields of rows the server's names, and reports those that neither the module nor the server has.
+    """Renames the fields of rows to the server's names, and reports fields unknown to both typed class and server.
 
-    A `--strict` module refuses every field that it lacks: the server may have kept the old name of a property.
+    With a `--strict` module, every field that the typed class lacks is an error, because the server may still have the
+    old name of a renamed property.
     """
 
     def __init__(self, model: Any, connection: BaseConnection) -> None:
@@ -47,23 +48,26 @@ class RowNames:
 
     @cached_property
     def in_python(self) -> dict[str, str]:
-        """The names on the server by those in Python, where they differ."""
+        """The server's property name for each Python attribute name that differs from it."""
         return names_in_python(self._model)
 
     @cached_property
     def nested(self) -> set[str]:
-        """The properties with nested objects."""
+        """The server's names of the properties that hold nested objects."""
         return {name for name, item in properties_of(self._model).items() if hasattr(item, "kind")}
 
     def fit(self, row: Mapping[Any, Any], definition: JsonObject | None) -> JsonObject:
-        """Return a row with the server's names. `definition` is the server's class, or None if that is hidden."""
+        """Return a row with the server's property names, and warn or raise `ValueError` for unknown fields.
+
+        `definition` is the server's class definition, or None if the client may not read it.
+        """
         unknown: list[_Unknown] = []
         values = _mapped(row, self._model, (), unknown)
         self._report(unknown, definition)
         return values
 
     def look_up_and_fit(self, row: Mapping[Any, Any]) -> Flow[JsonObject]:
-        """`fit`, which asks the server only if the module lacks a field."""
+        """Rename and check a row like `fit`. Fetch the class definition only if the typed class lacks a field."""
         unknown: list[_Unknown] = []
         values = _mapped(row, self._model, (), unknown)
         if self._model.__strict__:
@@ -87,7 +91,7 @@ class RowNames:
         except WeaviateBaseError:
             if self._is_strict:
                 raise
-            return ({},)  # a batch outlasts a restart, so the look-up for a warning must not end it
+            return ({},)  # a batch survives a server restart, so a lookup that is only for a warning must not fail it
         return (found.definition if found.may_exist else {},)
 
     def _report(self, unknown: Sequence[_Unknown], definition: JsonObject | None) -> None:
@@ -101,13 +105,13 @@ class RowNames:
 
 
 def names_in_python(model: type[Model]) -> dict[str, str]:
-    """Return the names on the server by those in Python, where they differ."""
+    """Return a dict from Python attribute names to the server's property names, for the names that differ."""
     names = {item.attribute: _server_name(model, item.attribute) for item in properties_of(model).values()}
     return {attribute: name for attribute, name in names.items() if attribute != name}
 
 
 def unknown_fields(model: type[Model], row: JsonObject, definition: JsonObject | None) -> list[_Problem]:
-    """Return what a write of this row would report, without a client."""
+    """Return (path, message) for each unknown field that writing this row would report. Sends no request."""
     unknown: list[_Unknown] = []
     _mapped(row, model, (), unknown)
     return list(_problems(model, unknown, definition))
@@ -120,7 +124,11 @@ def _problems(model: type[Model], unknown: Sequence[_Unknown], definition: JsonO
 
 
 def key_property(key: Any, class_name: str) -> TypedProperty:
-    """Return the property of `uuid=Ticket.number`. It must belong to the class, and have single values."""
+    """Return the property behind an argument such as `uuid=Ticket.number`, from which uuids are derived.
+
+    Raises `TypeError` unless it is a top-level property with a single value, and `ValueError` if it is of another
+    class.
+    """
     found: TypedProperty | None = getattr(key, "_property", None)
     if found is None or isinstance(found, MutableProperty) or key.path() != [found.name]:
         raise TypeError(
@@ -145,7 +153,7 @@ def _mapped(row: Mapping[Any, Any], kind: type[Record], path: tuple[str, ...], u
         if name in values:
             raise ValueError(f"two fields of the row are the property {'.'.join((*path, name))}: leave one out")
         stored = name if path or not isinstance(key, str) else property_name_of(name)
-        # Auto-schema may add a property for None too. Releases let that pass, so only a strict module refuses it.
+        # Auto-schema may add a property for None too. Earlier releases allowed that, so only strict modules raise.
         if stored not in known and (value is not None or kind.__strict__):
             unknown.append(_Unknown((*path, str(stored)), kind))
         inner = getattr(known.get(stored), "kind", None)

@@ -93,7 +93,7 @@ class Text(TypedProperty):
 
 
 class Int(TypedProperty):
-    """An int. Queries that GraphQL answers return None for one of more than 32 bits; `get_by_id` returns it."""
+    """An int property. The GraphQL API returns None for a value of more than 32 bits, but `get_by_id` returns it."""
 
     data_type = "int"
     expression_type = IntExpression
@@ -239,7 +239,7 @@ class Phone(TypedProperty):
     codec = Codec("PhoneNumber", "", _phone, PhoneNumber.from_dict)
 
     def payload(self, raw: Any) -> Any:
-        """Return the number without what the server filled in."""
+        """Return the JSON for writing a phone number back, without the fields that the server computed."""
         return PhoneNumber.from_dict(raw).to_dict()
 
     if TYPE_CHECKING:
@@ -255,7 +255,7 @@ class Phone(TypedProperty):
 
 
 class ListProperty(MutableProperty, Generic[V, I]):
-    """A list. Values of type `V` are read, those of type `I` can be written."""
+    """A list property. Items have the type `V` when they are read, and may have the type `I` when they are written."""
 
     expression_type: ClassVar[Any] = ListExpression
 

@@ -19,7 +19,10 @@ if TYPE_CHECKING:
     from weaviate.classes.property import TypedProperty
 
     class _AnyText(str, Any):  # type: ignore[misc]
-        """Fits every type. With `Any` itself among its arguments, checkers would not know the result of `get`."""
+        """A string type that type checkers accept anywhere.
+
+        With a plain `Any`, they could not infer the result of `get`.
+        """
 
         __slots__ = ()
 
@@ -46,7 +49,10 @@ def unchecked(value: object) -> Any:
 
 
 def client_name(module: Mapping[str, Any], name: str) -> Any:
-    """Return the value of a name that only the stub of a generated module has. `module` are its globals."""
+    """Return the runtime value of a name that only a generated module's stub declares, such as `TypedClient`.
+
+    `module` is the module's globals. Raises `AttributeError` for any other name.
+    """
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
     if re.fullmatch(r"(Class|Property|Schema)Definition", name):
@@ -69,7 +75,7 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
 
 
 def _plain_names(model: Any) -> Any:
-    """Return the type of the names that a query selects without fields in braces."""
+    """Return a `Literal` of the class's properties that a query selects without subfields, or `Never` if none."""
     names = [name for name, item in properties_of(model).items() if _item_type(item) in _PLAIN_TYPES]
     return cast("Any", Literal)[*names] if names else Never
 
@@ -79,7 +85,7 @@ def _item_type(item: TypedProperty) -> str:
 
 
 class _Dict(dict[str, Any]):
-    """A TypedDict of the stub. Calling it returns a plain dict."""
+    """The runtime stand-in for a TypedDict that only the generated stub declares. Calling it returns a plain dict."""
 
     model: ClassVar[Any] = None
 
@@ -92,7 +98,10 @@ class _Dict(dict[str, Any]):
 
 
 class _Argument(_Dict):
-    """A filter or a sort of `model`. `models` are all classes of its module."""
+    """The runtime type of a filter or sort dict for `model`, which pydantic can validate.
+
+    `models` are all typed classes in the module of `model`.
+    """
 
     argument: ClassVar[str]
     models: ClassVar[tuple[Any, ...]]
@@ -121,7 +130,10 @@ def _dict_type(name: str, model: Any) -> type:
 
 
 def _typed_dict(name: str, kind: Any) -> Any:
-    """Return a TypedDict that refuses other keys. No key is required, because queries select some."""
+    """Return a TypedDict with the properties of `kind`, for which pydantic rejects other keys.
+
+    Every key is optional, because a query may select only some properties.
+    """
     extensions: Any = import_module("typing_extensions")  # pydantic installs it, and needs it before Python 3.12
     keys: dict[str, Any] = {}
     for key, item in properties_of(kind).items():

@@ -20,7 +20,10 @@ class UseHasWordsOrFieldTokenization:
 
 
 class Plain(UseHasWordsOrFieldTokenization):
-    """Marks all other filters. It is a subclass, so that joining both kinds gives the base."""
+    """Marks a filter that has no word-based `==` or `!=` on a text.
+
+    It subclasses the marker for word-based filters, so that a combination of both kinds counts as word-based.
+    """
 
 
 if TYPE_CHECKING:
@@ -36,8 +39,9 @@ else:
 class Condition(Generic[R, Kind_co]):
     """A filter, such as `Article.word_count > 1000`. In annotations, write `Condition[Article]`.
 
-    `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`.
-    A parameter of type `Condition[Article, UseHasWordsOrFieldTokenization]` takes `==` on words too.
+    `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`. A parameter
+    of type `Condition[Article, UseHasWordsOrFieldTokenization]` also accepts filters with `==` on a text that the
+    server compares by words.
     """
 
     __slots__ = ("content",)
@@ -59,7 +63,7 @@ class Condition(Generic[R, Kind_co]):
         return self._join("Or", other)
 
     def __invert__(self) -> Condition[R, Kind_co]:
-        """Negate the filter. Servers before 1.33 refuse it."""
+        """Negate the filter. Servers before 1.33 reject negated filters."""
         return Condition({"operator": "Not", "operands": [self.content]})
 
     def __bool__(self) -> NoReturn:
@@ -80,13 +84,13 @@ class Condition(Generic[R, Kind_co]):
 
 
 def all_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind] | None:
-    """Join filters by "and", leaving out those that are None. Without any, return None, which `with_where` ignores."""
+    """Combine filters with And, skipping None. If no filter is left, return None, which `with_where` ignores."""
     given = [condition for condition in conditions if condition is not None]
     return reduce(lambda first, second: first & second, given) if given else None
 
 
 def any_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind]:
-    """Join filters by "or", leaving out those that are None. `ValueError` without any, since no object would match."""
+    """Combine filters with Or, skipping None. Raises `ValueError` if no filter is left, since nothing would match."""
     given = [condition for condition in conditions if condition is not None]
     if not given:
         raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 class Verifier:
-    """`verify` of a generated module."""
+    """The callable `verify` of a generated module, which compares the module's classes with the server's schema."""
 
     def __init__(self, *models: type[Model]) -> None:
         self._models = models
@@ -44,7 +44,7 @@ class Verifier:
 
 
 def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> list[str]:
-    """Return one line for each difference. Classes that only the server has are no difference."""
+    """Compare typed classes with a schema, and return a message for each difference. Extra classes are ignored."""
     if hasattr(schema, "__await__"):
         cast("Any", schema).close()
         raise TypeError("verify of this module takes no AsyncClient: run weaviate-codegen classes again")
@@ -76,7 +76,11 @@ def _of_class(model: type[Model], definition: JsonObject | None) -> list[str]:
 
 
 def _search_settings(definition: JsonObject) -> dict[str, str]:
-    """Return the settings that decide what queries find. The others may differ between test and production servers."""
+    """Return the tokenizations and distance metrics of a class, keyed by a phrase for messages.
+
+    Only these settings are compared, because they decide what queries find. Other settings may differ between test and
+    production servers.
+    """
     properties = properties_by_name(definition)
     found = {f".{name} has the tokenization": item.get("tokenization") for name, item in properties.items()}
     for name, vector in vectors_by_name(definition).items():

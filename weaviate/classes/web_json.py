@@ -42,7 +42,7 @@ _ADDITIONAL: dict[str, tuple[str, JsonObject]] = {
 
 
 def core_schema(kind: type) -> Any:
-    """Return pydantic's description of a typed class."""
+    """Return a pydantic core schema that accepts instances of a typed class and serializes them with `to_json`."""
     from pydantic_core import core_schema
 
     # A plain serializer would ignore `include` and `exclude`, and with them FastAPI's `response_model_exclude`.
@@ -79,7 +79,7 @@ def _additional(name: str, value: Any) -> Any:
 
 
 def json_schema(kind: Any) -> JsonObject:
-    """Return the JSON schema of `to_json`. No key is required, because queries select some."""
+    """Return the JSON schema of `to_json`. No key is required, because a query may select only some properties."""
     properties: JsonObject = {
         item.attribute: {"anyOf": [_property_schema(item), {"type": "null"}]} for item in kind._properties.values()
     }
