@@ -3,7 +3,7 @@
 # pyright: reportPrivateUsage=false
 """The base classes of all query builders.
 
-`QueryBuilder` has everything that needs no server. `GraphQL` adds the blocking `do`.
+`QueryBuilder` builds, copies and prints a query. `GraphQL` adds the blocking `do`.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ from weaviate.gql.builder import Answer, QueryBuilder
 
 
 class AsyncGraphQL(QueryBuilder[Answer]):
-    """A query that the server answers."""
+    """A query builder with a blocking `do`, which sends the query."""
 
     async def do(self) -> Answer:
         """Send the query and return the server's answer, `{"data": ..., "errors": [...]}`.
 
         Raises `UnexpectedStatusCodeException` for an error status. Errors in the answer are logged as a warning, or
         raised as `WeaviateGraphQLError` with `Config(raise_graphql_errors=True)`. With `Config(validation="schema")`, a
-        query that does not fit the server's schema raises `QueryValueError`.
+        query that does not match the server's schema raises `QueryValueError`.
         """
         return self._read(await self._connection.run(self._run()))

@@ -41,7 +41,7 @@ class AsyncAggregateBuilder(AggregateQuery[JsonObject, str], AsyncGraphQL[JsonOb
     """A query for metrics of one class."""
 
     def with_fields(self, field: str | Sequence[str]) -> Self:
-        """Add a property and its metrics, "wordCount { mean maximum }", or a list of these."""
+        """Select metrics of a property, such as "wordCount { mean maximum }". Pass a list for several properties."""
         self._fields.extend(property_nodes(field))
         return self
 
@@ -76,10 +76,10 @@ class AsyncQuery:
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> AsyncGetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> AsyncGetBuilder | AsyncTypedGet[Any, Any, Any]:
-        """Create a query for objects of a class that returns `properties` of each.
+        """Create a query that returns the objects of a class, with the selected `properties`.
 
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties but references and blobs.
+        objects. By default, it selects the uuid and all properties except references and blobs.
         """
         if isinstance(class_name, type):
             from weaviate.aio.typed_queries import AsyncTypedGet

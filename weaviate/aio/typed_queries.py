@@ -45,20 +45,20 @@ class AsyncTypedGet(
     @overload
     def with_tenant(self: Self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Query the objects of one tenant. Multi-tenant classes need it."""
+        """Query the objects of one tenant. Required for multi-tenant classes."""
         return super().with_tenant(tenant)
 
     def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
-        `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
-        match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
+        `do` then returns objects of that class, and raises `ResultValueError` if an object lacks a required value.
+        Fields match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
         query: AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co] = self._into(result_class)
         return query
 
     async def do(self: AsyncTypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
-        """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the query and return the objects. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return await super().do()
 
@@ -72,7 +72,7 @@ class AsyncTypedMultiGet(TypedMultiGetQuery[Answer], AsyncGraphQL[Answer]):
     _kind = AsyncTypedGet
 
     async def do(self) -> Answer:
-        """Run the queries and return the objects of each. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the queries and return their objects. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenants()
         return await super().do()
 
@@ -91,10 +91,10 @@ class AsyncTypedAggregate(
     @overload
     def with_tenant(self: Self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Aggregate the objects of one tenant. Multi-tenant classes need it."""
+        """Aggregate the objects of one tenant. Required for multi-tenant classes."""
         return super().with_tenant(tenant)
 
     async def do(self: AsyncTypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
-        """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
+        """Run the query and return the metrics. Raises `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return await super().do()
