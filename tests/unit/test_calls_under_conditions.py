@@ -39,8 +39,11 @@ data_object.get_by_id                1       1      1      1      1        1!   
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
 data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
 data_object.iterate:where            4       4      4      4      4        7!     5     4     7                7
+data_object.iterate:exact            4       4      4      4      4        7!    2!     4     7                7
+data_object.iterate:properties       5       5      5      5      5        4!     3     5     7                7
 data_object.export                   3       3      3      3      3        2!    1!     3    10               10
 data_object.export:where             4       4      4      4      4        7!    1!     4     7                7
+data_object.export:exact             4       4      4      4      4        7!    1!     4     7                7
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
 reference.delete                     1       1      1      1      1        1!     1     1     1                1
@@ -56,8 +59,11 @@ batch.import_objects:skip_many       3       3      3      3      3       11!   
 batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
 batch.update_objects:upsert          7      11      7      7      7        3!     6     7    12                7
 batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
+batch.update_objects:exact           5       6      5      5      5        9!    2!     5     6                6
 batch.delete_objects                 2       2      2      2      2        2!     3     2     3                3
 batch.delete_objects:all             2       2      2      2      2        2!     3     2     3                3
+batch.delete_objects:words           4       4      4      4      4        5!     4     4     5                5
+batch.delete_objects:exact           7       7      7      7      7        1!    2!     7     9                9
 query.get                            1       1      1      1      1        3!     1     1     1                1
 query.multi_get                      1       1      1      1      1        3!     1     1     1                1
 query.aggregate                      1       1      1      1      1        3!     1     1     1                1
@@ -76,8 +82,11 @@ data_object.get_by_id               P     2       3!        1?              1?  
 data_object.get                     P     2       3!        1?              1?                         5!
 data_object.iterate                 P     3       23        12              22                        59w
 data_object.iterate:where           P     7       27        14              30                        50w
+data_object.iterate:exact           P     7       27        14              30                        50w
+data_object.iterate:properties      P     8       27        15              25                        51w
 data_object.export                  P     6       25        13              23                        54w
 data_object.export:where            P     7       27        14              30                        50w
+data_object.export:exact            P     7       27        14              30                        50w
 reference.add                       P    1!       1!        1!              1!                         1!
 reference.update                    P    1!       1!        1!              1!                         1!
 reference.delete                    P    1!       1!        1!              1!                         1!
@@ -93,8 +102,11 @@ batch.import_objects:skip_many      8     6       24        10              12  
 batch.update_objects                5     4       23        17              24                         20
 batch.update_objects:upsert        10    12       30        18              34                         45
 batch.update_objects:where          7     7       25        12              22                        48w
+batch.update_objects:exact          8     8       26        12              25                        43w
 batch.delete_objects                P    3!       2!        2!              2!                         3!
 batch.delete_objects:all            P     6       24        12              15                         20
+batch.delete_objects:words          P    6!       4!        3!              3!                         4!
+batch.delete_objects:exact          P    1!       29        12              27                        43w
 query.get                          3!     2       3!        3!              4!                         4!
 query.multi_get                    3!     2       3!        3!              4!                         4!
 query.aggregate                    3!     2       3!        3!              4!                         4!
@@ -113,8 +125,11 @@ data_object.get_by_id                       1          1                  1     
 data_object.get                            1?         1?                 1?              1
 data_object.iterate                        11         11                 13             5w
 data_object.iterate:where                  12         12                 13             7w
+data_object.iterate:exact                  12         12                 13             7w
+data_object.iterate:properties             14         14                 16             8w
 data_object.export                         12         12                 13             6w
 data_object.export:where                   12         12                 13             7w
+data_object.export:exact                   12         12                 13             7w
 reference.add                               1          1                  1             1!
 reference.update                            1          1                  1             1!
 reference.delete                            1          1                  1             1!
@@ -130,8 +145,11 @@ batch.import_objects:skip_many              5          5                  5     
 batch.update_objects                        2          2                  2             2!
 batch.update_objects:upsert                 7          7                  7             3!
 batch.update_objects:where                 12         12                 13            7!w
+batch.update_objects:exact                 13         13                 14            8!w
 batch.delete_objects                        3          3                  3             2!
 batch.delete_objects:all                    3          3                  3             2!
+batch.delete_objects:words                  7          7                  7             4!
+batch.delete_objects:exact                 15         15                 16             1!
 query.get                                  1?         1?                 1?              1
 query.multi_get                            1?         1?                 1?              1
 query.aggregate                             1          1                  1              1
@@ -150,8 +168,11 @@ data_object.get_by_id                                 1                     2
 data_object.get                                      1?                    6?
 data_object.iterate                                 11w                   28w
 data_object.iterate:where                           12w                   26w
+data_object.iterate:exact                           12w                   26w
+data_object.iterate:properties                      14w                   26w
 data_object.export                                  12w                   31w
 data_object.export:where                            12w                   26w
+data_object.export:exact                            12w                   26w
 reference.add                                         1                    1!
 reference.update                                      1                    1!
 reference.delete                                      1                    1!
@@ -167,8 +188,11 @@ batch.import_objects:skip_many                        5                    12
 batch.update_objects                                  2                     7
 batch.update_objects:upsert                           7                    20
 batch.update_objects:where                          12w                   24w
+batch.update_objects:exact                          13w                   25w
 batch.delete_objects                                  3                    8!
 batch.delete_objects:all                              3                    13
+batch.delete_objects:words                            7                   14!
+batch.delete_objects:exact                          15w                    1!
 query.get                                            1?                    2?
 query.multi_get                                      1?                    2?
 query.aggregate                                       1                     2

@@ -14,6 +14,7 @@ VECTOR = [0.5, 0.75]
 """The caller's own vector. It is the embedding of no title, and nearest to that of "Tides"."""
 
 FIRST = {"path": ["number"], "operator": "Equal", "valueInt": 1}
+TIDES = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
 
 
 class NoteProperties(wv.Properties):
@@ -142,8 +143,11 @@ OBJECTS = {
     "get": Call(lambda c: c.titles(c.data_object.get(class_name=c.name, with_vector=True, **c.at_level)), BOTH),
     "iterate": Call(iterated, BOTH),
     "iterate:where": Call(lambda c: iterated(c, where=FIRST), ["Tides"]),
+    "iterate:exact": Call(lambda c: iterated(c, where=TIDES, exact=True), ["Tides"]),
+    "iterate:properties": Call(lambda c: iterated(c, properties=["title"]), BOTH),
     "export": Call(exported, BOTH),
     "export:where": Call(lambda c: exported(c, where=FIRST), ["Tides"]),
+    "export:exact": Call(lambda c: exported(c, where=TIDES, exact=True), ["Tides"]),
 }
 
 REFERENCES = {
@@ -188,8 +192,8 @@ def updated(c, changes, **options):
     return {"updated": result.updated, "created": result.created}
 
 
-def deleted(c, **options):
-    return c.batch.delete_objects(c.name, FIRST, **options)["results"]["successful"]
+def deleted(c, where=FIRST, **options):
+    return c.batch.delete_objects(c.name, where, **options)["results"]["successful"]
 
 
 MANY = [f"{NEW[:-2]}{number}" for number in range(10, 14)]
@@ -216,8 +220,16 @@ BATCHES = {
     "update_objects:where": Call(
         lambda c: updated(c, {"title": "Gulls"}, where=FIRST), {"updated": 1, "created": 0}, CHANGED, gives_vector=False
     ),
+    "update_objects:exact": Call(
+        lambda c: updated(c, {"title": "Gulls"}, where=TIDES, exact=True),
+        {"updated": 1, "created": 0},
+        CHANGED,
+        gives_vector=False,
+    ),
     "delete_objects": Call(deleted, 1, DELETED),
     "delete_objects:all": Call(lambda c: deleted(c, all=True), 1, DELETED),
+    "delete_objects:words": Call(lambda c: deleted(c, TIDES), 1, DELETED),
+    "delete_objects:exact": Call(lambda c: deleted(c, TIDES, exact=True), 1, DELETED),
 }
 
 
