@@ -278,7 +278,8 @@ class WeaviateDatasource(Datasource):
         client: Client[Any],
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None = None,
+        where: Where | AnyDict | Condition[Any, Any] | None = None,
+        exact: bool = False,
         properties: Sequence[str] | None = None,
         vectors: bool | Sequence[str] = False,
         tenant: str | None = None,
@@ -289,6 +290,7 @@ class WeaviateDatasource(Datasource):
         self._tenant = tenant
         self._options: ExportOptions = {
             "where": where,
+            "exact": exact,
             "properties": properties,
             "vectors": vectors,
             "tenant": tenant,
@@ -313,7 +315,8 @@ class WeaviateDatasource(Datasource):
         """Return tasks that read about equal parts of the objects."""
         number = min(parallelism, self._count // ROWS_PER_TASK + 1)
         size = self.estimate_inmemory_data_size() // number
-        rows = self._count if number == 1 else None  # `Dataset.count` asks for one task, and reads nothing
+        # `Dataset.count` asks for one task, and reads nothing if that task knows its number of rows.
+        rows = self._count if number == 1 and not self._options.get("exact") else None
         metadata = BlockMetadata(num_rows=rows, size_bytes=size, input_files=None, exec_stats=None)
         first = self._object_after(0) or 0
         ranges = divided(first, self._last_uuid(first) if number > 1 else END, number)
@@ -339,9 +342,11 @@ class WeaviateDatasource(Datasource):
 
     @cached_property
     def _count(self) -> int:
+        """The number of matches. With `exact`, which the server can't count, the number of all objects."""
+        where = None if self._options.get("exact") else self._options.get("where")
         connection = self._client._connection  # pyright: ignore[reportPrivateUsage]
         tenant = tenant_of(self._tenant, connection.tenant)
-        return connection.run(QueryApi(connection).count(self._class_name, tenant, self._options.get("where")))
+        return connection.run(QueryApi(connection).count(self._class_name, tenant, where))
 
     def _last_uuid(self, first: int) -> int:
         """Return roughly the highest uuid in the class, as an integer, found by binary search from `first`.

@@ -113,12 +113,6 @@ class Warnings:
         "with_where was called again on this query: the new filter replaces the earlier one. To apply both, add the "
         "second with and_where.",
     )
-    other_texts = _Warning(
-        UserWarning,
-        "This delete or update of {0} also matches objects whose {1} is {3!r:.80}, although the filter has {2:.80}: "
-        "Weaviate compares the words of a text, without stop words. To compare whole values, pass exact=True, or "
-        'create the property with "tokenization": "field". If you mean words, use has_words or Like.',
-    )
     results_cut_off = _Warning(
         UserWarning,
         "More objects may be within the distance than the server returns: {} at most, its setting "

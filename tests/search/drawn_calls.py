@@ -19,6 +19,7 @@ from tests.search.calls import (
     distance_of,
 )
 from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value
+from tests.search.exact_calls import with_exact
 from tests.search.hybrid_calls import draw_hybrid_walk
 from tests.search.plain_answers import RANGES
 from tests.search.program_parts import uid
@@ -147,11 +148,20 @@ class Calls:
         self.filters = Filters(draw, definition, size, server, changed)
 
     def read(self) -> Call:
+        return self._maybe_exact(self._reader() if self.server.mostly_exact else self._any_read())
+
+    def write(self, *, may_fail: bool = False) -> Call:
+        return self._maybe_exact(self._any_write(may_fail=may_fail))
+
+    def _maybe_exact(self, call: Call) -> Call:
+        return with_exact(call, self.filters) if self.server.mostly_exact or self.draw.random() < 0.3 else call
+
+    def _any_read(self) -> Call:
         weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 3}
         weights[self._hybrid_walk] = 200 if self.server.mostly_hybrid else 2
         return self.draw.choices(list(weights), list(weights.values()))[0]()
 
-    def write(self, *, may_fail: bool = False) -> Call:
+    def _any_write(self, *, may_fail: bool) -> Call:
         draw = self.draw
         mark = {"mark": draw.randrange(10**9)}
         chance = draw.random()

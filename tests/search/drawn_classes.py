@@ -23,6 +23,8 @@ class Abilities:
     """False for a server that other tests use too. It has default settings, and is never restarted."""
     mostly_hybrid: bool = False
     """True if nearly all reads should be the pages of a hybrid search with a depth."""
+    mostly_exact: bool = False
+    """True if nearly all calls should have `exact=True`."""
 
     def since(self, version: str) -> bool:
         return self.version >= version

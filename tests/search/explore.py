@@ -3,6 +3,7 @@
     python -m tests.search.explore --minutes 10 --seed 1
     python -m tests.search.explore --minutes 10 --version 1.30
     python -m tests.search.explore --only python --maximum-results 40 --async-indexing
+    python -m tests.search.explore --only python --exact
     python -m tests.search.explore --case 100017
     python -m tests.search.explore --local
     python -m tests.search.explore --only python --hybrid
@@ -125,6 +126,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--local", action="store_true", help="check local mode, without a server")
     parser.add_argument("--maximum-results", type=int, default=10_000, help="the server's QUERY_MAXIMUM_RESULTS")
     parser.add_argument("--async-indexing", action="store_true", help="turn it on, and draw dynamic indexes")
+    parser.add_argument("--exact", action="store_true", help="draw mostly calls with exact=True")
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
     parser.add_argument("--hybrid", action="store_true", help="draw mostly hybrid pages with a depth")
@@ -157,7 +159,7 @@ def main() -> None:
 def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
     version = LOCAL_VERSION if arguments.local else arguments.version
     abilities = Abilities(version, arguments.maximum_results, arguments.async_indexing, not arguments.as_in_tests)
-    abilities = replace(abilities, mostly_hybrid=arguments.hybrid)
+    abilities = replace(abilities, mostly_hybrid=arguments.hybrid, mostly_exact=arguments.exact)
     if arguments.local:
         yield Exploration(None, abilities)
         return

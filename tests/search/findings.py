@@ -90,6 +90,8 @@ class Exploration:
             options.append(f"--maximum-results {server.maximum_results}")
         if server.async_indexing:
             options.append("--async-indexing")
+        if server.mostly_exact:
+            options.append("--exact")
         if not server.has_own_process:
             options.append("--as-in-tests")
         if server.mostly_hybrid:

@@ -33,6 +33,14 @@ def test_answers_of_local_mode_are_those_of_plain_python():
     assert_no_findings(exploration)
 
 
+def test_exact_calls_of_local_mode_are_those_of_plain_python():
+    exploration = Exploration(None, Abilities(LOCAL_VERSION, mostly_exact=True))
+
+    exploration.run(range(2))
+
+    assert_no_findings(exploration)
+
+
 def described_settings(description, prefix=""):
     """Yield the path of each setting of a generated type, and each of its values if it lists them."""
     for name, hint in get_type_hints(description).items():

@@ -266,16 +266,10 @@ class Deletion:
         return definition is None or replication_factor(definition) > 1
 
     def _message(self) -> JsonObject:
-        from weaviate.search.fields import translated
-        from weaviate.search.filters import filter_message
+        from weaviate.search.filters import deletion_message
 
-        return {
-            "collection": self.class_name,
-            "filters": translated("where", _without_array_keys(self.where), filter_message),
-            "verbose": True,  # the minimal output has the objects that failed
-            "tenant": self.tenant,
-            "consistencyLevel": self.consistency_level and f"CONSISTENCY_LEVEL_{self.consistency_level}",
-        }
+        # The message is verbose also for the minimal output, which has the objects that failed.
+        return deletion_message(self.class_name, self.tenant, self.consistency_level, _without_array_keys(self.where))
 
     def _results(self, reply: JsonObject) -> JsonObject:
         shown = [item for item in reply["objects"] if self.output == "verbose" or not item["successful"]]

@@ -22,8 +22,7 @@ from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
-from weaviate.search.fields import translated
-from weaviate.search.filters import filter_message
+from weaviate.search.filters import deletion_message
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
@@ -165,14 +164,7 @@ def _dry_run_by_message(
     connection: BaseConnection, name: str, tenant: str, level: str, where: JsonObject
 ) -> Flow[JsonObject | None]:
     """Return the reply, or None if messages don't arrive or are refused too."""
-    message: JsonObject = {
-        "collection": name,
-        "filters": translated("where", where, filter_message),
-        "dryRun": True,
-        "verbose": True,
-        "tenant": tenant,
-        "consistencyLevel": f"CONSISTENCY_LEVEL_{level}",
-    }
+    message = deletion_message(name, tenant, level, where) | {"dryRun": True}
     try:
         fallback, reply = yield from Fallback.attempt(connection.apis, call("BatchDelete", message))
     except UnexpectedStatusCodeException as error:

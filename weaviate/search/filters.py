@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.uuids import in_both_cases
 from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.search.fields import translated
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Content
+    from weaviate.types import JsonObject
 
 _OPERATORS: dict[str, messages.FiltersOperator] = {
     "And": "OPERATOR_AND",
@@ -70,6 +72,17 @@ def filter_message(where: Content) -> messages.Filters:
         message.update(_value(_VALUES[keys[0]], where.take(keys[0]), is_time=path[-1] in _TIMES))
     message["valueGeo"] = where.translate("valueGeoRange", geo_range_message)
     return message
+
+
+def deletion_message(name: str, tenant: str | None, level: str | None, where: JsonObject) -> JsonObject:
+    """Return the message that deletes the matches of a checked filter. Its reply lists all of them."""
+    return {
+        "collection": name,
+        "filters": translated("where", where, filter_message),
+        "verbose": True,
+        "tenant": tenant,
+        "consistencyLevel": level and f"CONSISTENCY_LEVEL_{level}",
+    }
 
 
 def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> messages.Filters:

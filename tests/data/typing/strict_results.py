@@ -116,6 +116,26 @@ def words(client: Client) -> None:
     query.with_where(reduce(lambda first, second: first & second, [key, key]))
 
 
+def whole_values(client: Client, typed: TypedClient, aclient: AsyncClient, is_exact: bool) -> None:
+    words, title = Ticket.subject == "a", Article.title == "a"
+    client.batch.delete_objects(Ticket, words, exact=True)
+    client.batch.update_objects(Ticket, {"priority": 1}, where=words, exact=True)
+    assert_type(next(client.data_object.iterate(Ticket, where=words, exact=True, properties=[Ticket.body])), Ticket)
+    aclient.data_object.export(Ticket, where=words, exact=True)
+    client.batch.delete_objects(Ticket, Ticket.status == "open", exact=is_exact)
+    client.batch.delete_objects(Ticket, words, exact=is_exact)  # mistake
+    client.batch.delete_objects(Comment, words, exact=True)  # mistake
+    client.data_object.iterate(Ticket, where=words)  # mistake
+    typed.batch.delete_objects(Article, title, exact=True)
+    typed.batch.update_objects(Article, {"wordCount": 1}, where=title, exact=True)
+    assert_type(next(typed.data_object.iterate(Article, where=title, exact=True, properties=[Article.title])), Article)
+    typed.data_object.export(Article, where=title, exact=True)
+    typed.data_object.iterate("Article", properties=["title"], exact=is_exact)
+    typed.batch.delete_objects(Article, title)  # mistake
+    typed.data_object.iterate(Article, properties=[Author.name])  # mistake
+    typed.data_object.iterate("Article", properties=["titel"])  # mistake
+
+
 def with_tenants(client: TypedClient, aclient: AsyncTypedClient) -> None:
     query = client.query.get(Journal, [Journal.additional.id]).with_additional(Journal.additional.score)
     query.do()  # mistake

@@ -27,7 +27,6 @@ from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilt
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
 from weaviate.exceptions import WeaviateBaseError, WeaviateQueryError
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
@@ -241,7 +240,7 @@ class OtherTexts(Workaround):
     """
 
     name = "texts that only have the same words"
-    fault = None
+    fault = server_faults.OTHER_TEXTS
     kinds = frozenset({"Write"})
     triggers = OPERATORS
 
@@ -276,7 +275,7 @@ class OtherTexts(Workaround):
             for text in by_words:
                 if (other := _other_text(text, rows[uuid])) is not None:
                     given = ", ".join(map(repr, sorted(text.values)))
-                    Warnings.other_texts(request.class_name, ".".join(text.path), given, other)
+                    server_faults.OTHER_TEXTS.warn(request.class_name, ".".join(text.path), given, other)
                     return
 
 
