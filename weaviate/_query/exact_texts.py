@@ -78,9 +78,9 @@ class TextCondition:
         has_index = definition.get("indexFilterable") is not False or definition.get("indexSearchable") is not False
         if self.clause["operator"] not in POSITIVE_OPERATORS or not has_index:
             return False
-        tokenization = definition.get("tokenization")
-        # The tokenizers for Asian languages split at other places, but they find a token wherever "word" does.
-        analyzer = Analyzer.of(definition | {"tokenization": tokenization if tokenization in TOKENIZERS else "word"})
+        if definition.get("tokenization") not in TOKENIZERS:  # the others need a dictionary, which may be turned off
+            return False
+        analyzer = Analyzer.of(definition)
         stopwords = frozenset[str]()
         if analyzer.tokenization == "word" or release < _FIRST_WITH_STOPWORDS_ONLY_IN_WORDS:
             stopwords = stopwords_of(definition, section(self.owner, "invertedIndexConfig"))
