@@ -107,21 +107,14 @@ def read_as(
     connection: BaseConnection,
 ) -> Flow[Any]:
     """Return `read(include=include)`, as an object of `class_name` if that is a typed class."""
-    found = yield from read_with_vectors(read, include, tenant, connection)
-    page = yield from page_with_default_vectors([] if found is None else [found], connection)
-    return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
-
-
-def read_with_vectors(
-    read: Callable[..., Flow[JsonObject | None]], include: str | None, tenant: str | None, connection: BaseConnection
-) -> Flow[JsonObject | None]:
-    """Return `read(include=include)`. If the key may not use `include`, fall back to a message for the vectors."""
     try:
-        return (yield from read(include=include))
+        found = yield from read(include=include)
     except UnexpectedStatusCodeException as error:
         from weaviate.data.tenant_list import vectors_after_refusal
 
-        return (yield from vectors_after_refusal(connection, read, include, tenant, error))
+        found = yield from vectors_after_refusal(connection, read, include, tenant, error)
+    page = yield from page_with_default_vectors([] if found is None else [found], connection)
+    return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
 
 def list_as(

@@ -17,7 +17,6 @@ from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import search_objects
-from weaviate.data.object_origin import read_with_vectors
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.search.filters import uuid_filter
 
@@ -167,10 +166,19 @@ def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flo
 def _get_each(
     connection: BaseConnection, name: str, tenant: str | None, uuids: Sequence[str], include: str | None
 ) -> Flow[list[JsonObject]]:
-    reads = [partial(get_object, uuid, name, tenant=tenant) for uuid in uuids]
-    flows = [when_loaded(name, read_with_vectors(read, include, tenant, connection)) for read in reads]
+    flows = [when_loaded(name, _get_one(connection, name, tenant, uuid, include)) for uuid in uuids]
     found = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
     return [omit(item, "tenant") for item in found if item is not None]
+
+
+def _get_one(
+    connection: BaseConnection, name: str, tenant: str | None, uuid: str, include: str | None
+) -> Flow[JsonObject | None]:
+    read = partial(get_object, uuid, name, tenant=tenant)
+    try:
+        return (yield from read(include=include))
+    except UnexpectedStatusCodeException as error:
+        return (yield from vectors_after_refusal(connection, read, include, tenant, error))
 
 
 def vectors_after_refusal(
