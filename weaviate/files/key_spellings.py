@@ -189,7 +189,9 @@ class KeySpellings:
     def _key_in(self, item: object) -> str:
         """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a warning."""
         if hasattr(item, "__getitem__"):
-            return f'row["{self._column}"]'
+            is_path = self._column in self._destination.plan.edits.found_paths
+            keys = self._column.split(".") if is_path else [self._column]
+            return "row" + "".join(f'["{key}"]' for key in keys)
         spelling = self._column.replace("_", "").casefold()  # the column of a typed object has the server's name
         names = [name for name in dir(item) if name.replace("_", "").casefold() == spelling and name[0] != "_"]
         attribute = names[0] if names and self._column not in names else self._column

@@ -186,6 +186,13 @@ def test_functions_and_failed_rows_get_the_whole_row(books):
     assert [item.object for item in result.failed] == [HITS[0]]
 
 
+def test_the_advice_for_other_uuids_reads_a_nested_key(books):
+    books.load([{"id": ID, "title": "Tides"}])
+
+    with pytest.warns(UserWarning, match=r'row\["_source"\]\["title"\]'):
+        books.client.batch.import_objects(HITS, "Book", uuid="_source.title", columns=["_source.title"])
+
+
 def test_an_upsert_writes_a_nested_value_of_a_pydantic_model(books):
     class Row(pydantic.BaseModel):
         id: str
