@@ -1,4 +1,4 @@
-"""Looks at all values of a column before the first row is stored: its data type, and its decimal mark."""
+"""Surveys the values of a column before the first row is stored, to find its data type and its decimal mark."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _CODES = re.compile(
     r"|\btel(?![a-z])|telefon|\bssn",
     re.IGNORECASE,
 )
-"""Strings in columns with such names stay texts: their numbers are not counted or measured."""
+"""Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
 
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _LIKE_NO_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
@@ -41,10 +41,13 @@ _WHOLE = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 
 
 class ColumnSurvey:
-    """Facts about a column. `values` and `cells` are set if the plan needs more than its first value.
+    """The facts that the first pass over a source collects about one column.
 
-    `drops_uuids`: the column is no property if it has uuids.
-    `strings`: in place of `cells` for a source whose values have types, if the property may be a number.
+    `first` is the first non-empty value. If the plan needs to know more, it sets `values` to infer a type from Python
+    values, and `cells` to inspect CSV or Excel cells. For other sources, it sets `strings` in place of `cells` if the
+    property may be a number.
+
+    With `drops_uuids`, a column whose first value is a uuid does not become a property, so its type is not inferred.
     """
 
     def __init__(self, *, is_key: bool, drops_uuids: bool) -> None:
@@ -59,25 +62,25 @@ class ColumnSurvey:
         """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
         self._has_strings = False
         self.repeats: RepeatedKeys | None = None
-        """Set for a column `id` without uuids, if the class may have its rows."""
+        """Finds duplicate keys. Set for an `id` column that does not hold uuids, if its rows may already be stored."""
         self.test: Callable[[Any], bool] | None = None
-        """A test for each value. It is removed when one fails it."""
+        """A test that all values so far have passed. It becomes None when a value fails."""
         self.is_fixed = False
-        """True if rows may have been sent with its data type."""
+        """True if the data type can no longer change, because rows may already have been sent with it."""
 
     @property
     def is_open(self) -> bool:
-        """Return True if more values can tell more."""
+        """Return True if the survey still wants to see more values of this column."""
         return not self.is_fixed and (self.first is None or self.values is not None or self._looks_at_each)
 
     @property
     def is_decided(self) -> bool:
-        """Return True if more values of the same types can't."""
+        """Return True if more values of the same Python types can't change the result of the survey."""
         return self.first is not None and not self._looks_at_each and (self.values is None or self.values.is_decided)
 
     @property
     def needs_all(self) -> bool:
-        """Return True if the first value does not stand for the others."""
+        """Return True if the survey needs every value of the column, and not only the first."""
         return self.values is not None or self.strings is not None
 
     @property
@@ -85,7 +88,7 @@ class ColumnSurvey:
         return self._has_strings or self.repeats is not None or self.detection is not None
 
     def add(self, values: Sequence[Any]) -> None:
-        """Look at some values."""
+        """Add more values of the column to the survey. CSV and Excel files use `add_cells` instead."""
         if self.first is None:
             filled = (value for value in values if not (is_blank(value) if self.is_key else value is None))
             self._start(next(filled, None))
@@ -104,12 +107,12 @@ class ColumnSurvey:
             self.detection.add([0] * len(strings), strings)
 
     def declare(self, example: Any) -> None:
-        """Take an example of the type that the schema of a table declares, for lists and fields without values."""
+        """Add an example of the type that a table's schema declares, so that empty lists and fields get a type."""
         if self.values is not None:
             self.values.declare(example)
 
     def add_cells(self, lines: Sequence[int], cells: Sequence[str]) -> None:
-        """Look at some cells of a CSV or Excel file."""
+        """Add more cells of a CSV or Excel column to the survey. `lines` has the line number of each cell."""
         if self.first is None:
             pairs = zip(lines, cells, strict=True)
             filled = (
@@ -131,7 +134,10 @@ class ColumnSurvey:
 
 
 class CellSurvey:
-    """The possible types of a column of strings. `data_type`: that of its property, or None for a new one."""
+    """Narrows down the data types that a column of strings can have, and records its decimal marks.
+
+    `data_type` is the type of the column's property, or None if the property does not exist yet.
+    """
 
     def __init__(
         self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, is_sheet: bool
@@ -140,7 +146,7 @@ class CellSurvey:
         self.is_new, self.is_int = data_type is None, data_type == "int"
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
-        """The first number with a decimal point, with a decimal comma, and with what can be either."""
+        """The line and the cell of the first number with each decimal mark: ".", ",", or "?" for ambiguous."""
         self._data_type, self._is_key, self._is_sheet = data_type, is_key, is_sheet
         self._reads_strings = bool(options.get("detect_types")) and not _CODES.search(name)
         detects = self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name))
@@ -157,7 +163,7 @@ class CellSurvey:
         return self._data_type in NUMBER_TYPES or bool(self._numbers)
 
     def add(self, lines: Sequence[int], cells: Sequence[str]) -> None:
-        """Look at some cells."""
+        """Add more cells to the survey. `lines` has the line number of each cell."""
         for null in ("NULL", DATABASE_NULL):
             if null not in self.null_lines and null in cells:
                 self.null_lines[null] = lines[cells.index(null)]
@@ -171,7 +177,10 @@ class CellSurvey:
             self._narrow([cell.strip() for cell in filled])
 
     def _narrow_sheet(self, cells: list[str]) -> None:
-        """Rule out types for text cells. Among number cells, a text such as 12 or 2.5 is a number too."""
+        """Rule out data types because of an Excel column's text cells.
+
+        A text cell such as "12" or "2.5" does not rule out numbers.
+        """
         texts = [cell for cell in cells if type(cell) is not TypedCell]
         self._has_typed_cells |= len(texts) < len(cells)
         if texts and (self._is_key or not self._reads_strings):
@@ -182,7 +191,7 @@ class CellSurvey:
                 self._numbers.clear()
 
     def _narrow(self, cells: list[str]) -> None:
-        """Rule out the types that these cells don't have."""
+        """Rule out each data type that can't hold all of these cells."""
         self._tests = {name: test for name, test in self._tests.items() if all(map(test, cells))}
         if "," in self._numbers:
             with_commas = [cell for cell in cells if "," in cell]
@@ -200,7 +209,7 @@ class CellSurvey:
             self._has_fraction[mark] |= any(mark in cell or "e" in cell or "E" in cell for cell in cells)
 
     def _find_marks(self, lines: Sequence[int], cells: Sequence[str]) -> None:
-        """Keep the first number with each decimal mark."""
+        """Record the first number with each decimal mark in `marks`."""
         for line, cell in zip(lines, cells, strict=True):
             is_new = ("." in cell and "." not in self.marks) or ("," in cell and "," not in self.marks)
             if is_new and type(cell) is not TypedCell and (mark := decimal_mark(cell)):
@@ -208,26 +217,29 @@ class CellSurvey:
 
     @property
     def may_be_lists(self) -> bool:
-        """Return True for cells such as 2,4, unless most have a comma and some are like 0,5 or 12,50."""
+        """Return True if cells such as 2,4 may be comma-separated lists, and not numbers with a decimal comma.
+
+        Returns False if most cells have a comma, and some are unlikely to be lists, such as 0,5 or 12,50.
+        """
         return self._surplus_of_commas <= 0 or not self._is_like_no_list
 
     @property
     def has_mostly_commas(self) -> bool:
-        """Return True if a new column can be numbers, most of them with a decimal comma."""
+        """Return True if all cells of a new column are valid numbers with a decimal comma, and most contain one."""
         return self._surplus_of_commas > 0 and "," in self._numbers
 
     def quoted(self, mark: str) -> str:
-        """Return the first cell with a mark, and its line if the source has lines."""
+        """Return the first cell with this decimal mark for use in a message, such as "1,5 in line 3"."""
         line, cell = self.marks[mark]
         return f"{cell} in line {line}" if line else cell
 
     def keep_text(self) -> None:
-        """Don't read a new column as numbers with decimal commas."""
+        """Rule out numbers as the type of a new column with commas. `advice` then suggests the option `decimal`."""
         self._needs_decimal = bool(self._numbers)
         self._numbers.clear()
 
     def data_type(self, decimal: str) -> str:
-        """Return the type that all cells have. Columns without values have texts."""
+        """Return the data type that fits all cells, given the decimal mark. A column without values is `text`."""
         mark = "." if self._is_sheet else decimal
         if not self._has_values:
             return "text"
@@ -236,7 +248,7 @@ class CellSurvey:
         return next(iter(self._tests), "text")
 
     def fits(self, data_type: str, decimal: str, cell: str) -> bool:
-        """Return True if a later cell would not have ruled out the type that was detected."""
+        """Return True if a cell that the survey did not see is valid for the detected `data_type`."""
         text = cell.strip()
         if not text or text.lower() in NULLS:
             return True
@@ -247,7 +259,10 @@ class CellSurvey:
         return not self._is_key and is_number(text, decimal) and (data_type == "number" or decimal not in text)
 
     def advice(self, first: str | None) -> Note | None:
-        """Return the option that gives another type to a column that stays a text."""
+        """Return a note that suggests an option to read a text column as numbers or dates, or None.
+
+        `first` is the first cell of the column.
+        """
         if self._needs_decimal:
             return Note(f"{self.name} is a text. If {self.quoted(',')} is a number", "decimal", ",")
         if first and needs_order(first):
@@ -271,7 +286,7 @@ def _is_date(order: str | None, cell: str) -> bool:
 
 
 def _is_list(kinds: tuple[type, ...]) -> Callable[[str], bool]:
-    """Return a function that is True for lists, such as those of pandas, whose items are of these types."""
+    """Return a test for cells that hold a list, written as JSON or Python, with only items of these types."""
 
     def check(cell: str) -> bool:
         if not cell.startswith("["):
@@ -286,6 +301,7 @@ def _is_list(kinds: tuple[type, ...]) -> Callable[[str], bool]:
 
 
 def _is_long(item: Any) -> bool:
+    """Return True for an integer beyond 2**53, which the server may round."""
     return type(item) is int and abs(item) > LARGEST_INT
 
 

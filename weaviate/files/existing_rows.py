@@ -1,4 +1,4 @@
-"""Finds the rows of an import whose objects exist, so that they can be skipped."""
+"""Matches the rows of an import with stored objects, to skip the rows or to reuse the objects' uuids."""
 
 from __future__ import annotations
 
@@ -22,14 +22,17 @@ if TYPE_CHECKING:
 
 
 class ExistingRows:
-    """Leaves out the rows whose uuid existed before the import. Its own rows replace each other as usual."""
+    """Drops the rows whose uuid existed before the import started, for `if_exists="skip"`.
+
+    A row whose uuid was first stored by this import is kept, and replaces the earlier row as usual.
+    """
 
     def __init__(self, look_up: UuidLookUp) -> None:
         self._look_up = look_up
         self._sent: dict[Destination, CompactCounter] = {}
 
     def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
-        """Return each part with only its other rows."""
+        """Look up the uuids of the rows, and return the parts without the rows that already exist."""
         wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
         existing = yield from self._look_up.find(wanted)
         for destination, found in existing.items():
@@ -41,6 +44,7 @@ class ExistingRows:
         ]
 
     def _rest(self, read: ReadPart, existing: set[str]) -> ReadPart:
+        """Return a part without the rows whose uuid is in `existing`, and record the remaining uuids as sent."""
         kept = [uuid not in existing for _, uuid, _ in read.entries]
         if not all(kept):
             part = read.part
@@ -58,11 +62,11 @@ def _uuids(read: ReadPart) -> list[str]:
     return [uuid for _, uuid, _ in read.entries if uuid]
 
 
-# Keeps the uuids that released versions gave to rows, so that a repeated import stores nothing twice.
+# Reuse of the uuids that earlier releases gave to rows, so that a repeated import creates no duplicates.
 
 
 def note_on_unread(error: WeaviateBaseError) -> Note:
-    """Return what an import says if it goes on after this error of a look-up."""
+    """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
     risk = "rows that the class has under other uuids may be stored again"
     if getattr(error, "status_code", None) == 403:
         return Note(f"without the permission to read, {risk}")
@@ -70,12 +74,15 @@ def note_on_unread(error: WeaviateBaseError) -> Note:
 
 
 def repeat_uuid(uuid: str, earlier: int) -> str:
-    """Return the uuid of a row whose `id` so many earlier rows have."""
+    """Derive a separate uuid for a row with a duplicate `id`.
+
+    `uuid` is the uuid of the first row with that `id`, and `earlier` is the number of earlier rows that have it.
+    """
     return derived_uuid(earlier + 1, f"{uuid}/")
 
 
 class OlderUuids:
-    """Looks for objects under the other uuids that their rows may have."""
+    """Finds objects that are stored under another uuid than their row gets today, as after an earlier release."""
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
         self._look_up, self._say = look_up, say
@@ -83,7 +90,10 @@ class OlderUuids:
         self._can_read = True
 
     def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
-        """Give rows their older uuid if the class has it. Each part comes with the candidates by position."""
+        """Change the uuid of each row, in place, to an older uuid under which its object is already stored.
+
+        Each part comes with the candidate uuids of its rows, by position. A row keeps its uuid if that exists too.
+        """
         rows = [(read, position, uuids) for read, older in parts for position, uuids in older.items()]
         existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])
         rows = [row for row in rows if not existing.isdisjoint(row[2])]
@@ -96,10 +106,11 @@ class OlderUuids:
                 read.entries[position] = values, found, vector
 
     def were_merged(self, destination: Destination, first_rows: Mapping[str, JsonObject]) -> Flow[bool]:
-        """Return True if the class has one object for rows with the same `id`, as version 0.3.0 stored them.
+        """Return True if rows with the same `id` were stored as one object, as version 0.3.0 did.
 
-        `first_rows`: the properties of the first row for some ids that repeat, by uuid. Later versions store that row
-        under this uuid, and the second under its own.
+        `first_rows` has the properties of the first row of some duplicate ids, by uuid. Later versions store the first
+        row under that uuid, and the second row under a separate uuid. So the rows were merged if no second uuid exists,
+        and a stored object differs from its first row.
         """
         seconds = {repeat_uuid(uuid, 1) for uuid in first_rows}
         existing = yield from self.find([(destination, [*first_rows, *seconds])])
@@ -115,7 +126,10 @@ class OlderUuids:
         return False
 
     def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
-        """Return the uuids that exist. If they can't be read, say so and return none."""
+        """Return the wanted uuids that exist.
+
+        If the server does not allow the lookup, report a note, and return an empty set from then on.
+        """
         try:
             found = yield from self._look_up.find(wanted if self._can_read else ())
         except WeaviateBaseError as error:
@@ -127,7 +141,10 @@ class OlderUuids:
         return set[str]().union(*found.values())
 
     def _take(self, older: str, uuid: str) -> bool:
-        """Return True unless another row has this older uuid. Rows that were one object may be several now."""
+        """Claim the uuid `older` for the row with `uuid`. Return False if a row with another uuid has claimed it.
+
+        Rows that an earlier release stored as one object may be separate objects now.
+        """
         if self._taken.add([older]) == [0]:
             self._taken.add([older + uuid])
             return True

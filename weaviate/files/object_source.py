@@ -1,4 +1,4 @@
-"""The rows of dicts, dataclasses, attrs objects, pydantic models and objects of typed classes."""
+"""Turns dicts, dataclasses, attrs objects, pydantic models and objects of typed classes into rows."""
 
 from __future__ import annotations
 
@@ -42,12 +42,19 @@ if TYPE_CHECKING:
 
 
 class ObjectSource(Source):
-    """An iterable of objects. Those in memory are read twice. `RowGroups` makes the parts of the others."""
+    """An import source for an iterable of Python objects.
+
+    A list or another in-memory container is read twice: for the survey, and for the import. Any other iterable is a
+    stream, which is read once through `RowGroups`.
+    """
 
     had_nulls = True
 
     takes_stored_objects = True
-    """False if the class has a property `properties`, so that a row can look like a whole object."""
+    """True if a dict with `class`, `id` and `properties` is read as a whole object, as the server returns it.
+
+    False if the class has a property named `properties`, because an ordinary row could then look the same.
+    """
 
     def __init__(self, objects: Any, request: ImportRequest) -> None:
         objects = list(objects) if _is_container(objects) else objects
@@ -81,7 +88,7 @@ class ObjectSource(Source):
                 yield Part(list(map(self.row_of, items)), (), items)
 
     def row_of(self, item: Any) -> JsonObject | Exception:
-        """Return the row of an object, or why it has none."""
+        """Convert an object to a row. If that fails, return the exception instead of raising it."""
         if item.__class__ is dict and PLAIN_TYPES.issuperset(map(type, item.values())):
             row: JsonObject = item
             return row
@@ -94,7 +101,7 @@ class ObjectSource(Source):
         return with_additional(row) if ABOUT in row else row
 
     def _changes(self, item: Any) -> JsonObject:
-        """Return the row of an update. Its key may also be in `_additional`, or any attribute."""
+        """Convert an object to the row of an update, including its key from `_additional` or from an attribute."""
         if typed_object(item):  # it knows its changes
             return self._values(item) if self._request.finds_by_key(item) else {}
         if is_pydantic(item) and not self._request.creates:
@@ -109,12 +116,13 @@ class ObjectSource(Source):
         return row
 
     def _flattened(self, row: JsonObject) -> JsonObject:
-        """Return an object as the client reads it as a row."""
+        """Convert a whole object as the server returns it to a flat row with its id, properties and vectors."""
         key = {UUID_COLUMN: row["id"]} if self._request.uuid in (None, UUID_COLUMN) else {}
         vectors = {f"{ABOUT}.{vector_column(name)}": vector for name, vector in vectors_of(row).items()}
         return {**key, **row["properties"], **vectors}
 
     def _values(self, item: Any) -> JsonObject:
+        """Return the fields of a dict, a typed object, a dataclass or another supported object as a new dict."""
         if type(item) is dict or isinstance(item, Mapping):
             row = _from_mapping(cast("Mapping[str, Any]", item))
             return self._flattened(row) if self.takes_stored_objects and _is_whole_object(row) else row
@@ -129,17 +137,23 @@ class ObjectSource(Source):
 
 
 def is_plain_row(item: Any) -> bool:
-    """Return True for a dict that is no result of a query and no whole object, which `row_of` has to see."""
+    """Return True for a dict that can be used as a row directly.
+
+    Query results with `_additional`, and whole objects with `properties`, must go through `row_of` instead.
+    """
     return item.__class__ is dict and ABOUT not in item and not ("properties" in item and is_stored_object(item))
 
 
 def is_batch(item: object) -> bool:
-    """Return True for what an export yields. Importing its class would load the query builder."""
+    """Return True for an `ObjectBatch`, which exports yield.
+
+    This checks the name of the type, because importing the type would load the query builder.
+    """
     return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")
 
 
 def _is_whole_object(row: JsonObject) -> bool:
-    """Return True for an object as the client reads it. A user's row with these keys has other values in them."""
+    """Return True for an object as the server returns it: with a class name, a uuid and a dict of properties."""
     return (
         is_stored_object(row)
         and is_object(row["properties"])
@@ -149,18 +163,22 @@ def _is_whole_object(row: JsonObject) -> bool:
 
 
 def _is_container(objects: object) -> bool:
-    """Return True for containers beside lists that hold their items. Others may load or compute them each time."""
+    """Return True for in-memory containers other than lists and tuples, such as sets, deques and arrays.
+
+    These are safe to copy into a list. Other iterables may load or compute their items on each pass.
+    """
     kind = type(objects)
     is_array = kind.__name__ in {"ndarray", "Series"} and hasattr(kind, "__array__")
     return is_array or issubclass(kind, (deque, set, frozenset, UserList, type(dict[str, Any]().values())))
 
 
 def _is_flat(value: Any) -> bool:
-    """Return True if a value has no dataclass in it. `asdict` takes long to find that out."""
+    """Return True for a plain scalar or a list of plain scalars, which need no slow recursive conversion."""
     return type(value) in PLAIN_TYPES or (is_list(value) and PLAIN_TYPES.issuperset(map(type, value)))
 
 
 def _from_other(item: Any, class_name: ClassName) -> JsonObject:
+    """Convert an attrs object, a pandas row or a pydantic model to a dict. Raises `TypeError` for other objects."""
     if hasattr(item, "__attrs_attrs__"):
         import attrs
 
@@ -175,7 +193,7 @@ def _from_other(item: Any, class_name: ClassName) -> JsonObject:
 
 
 def _from_mapping(item: Mapping[str, Any]) -> JsonObject:
-    """Return a copy of a dict. It may be a row of a dataframe, with datetimes of pandas and lists of beacons."""
+    """Copy a mapping, converting the pandas timestamps and lists of beacons that a dataframe's row may have."""
     row = dict(item)
     for name, value in item.items():
         if type(value) in PLAIN_TYPES:
@@ -196,7 +214,10 @@ def _is_missing(value: Any) -> bool:
 
 
 def detached(value: Any) -> Any:
-    """Return a copy of a value that has to wait. A generator may fill the same dict or array for its next row."""
+    """Return a deep copy of a value that is buffered, because a generator may reuse the same dict or array.
+
+    If the value can't be copied deeply, a dict is copied shallowly, and any other value is returned as it is.
+    """
     if type(value) in PLAIN_TYPES or isinstance(value, Exception):
         return value
     try:
@@ -211,7 +232,7 @@ def _copy(value: Any) -> Any:
     return {name: _copy(item) for name, item in value.items()} if is_object(value) else deepcopy(value)
 
 
-# Collects objects that come one by one into parts, because each part takes as long as two rows.
+# Grouping of single objects into parts. The overhead of each part is about the time for two rows.
 
 
 PART_ROWS = 50
@@ -221,9 +242,11 @@ _SECONDS = 0.1
 
 
 class RowGroups:
-    """Only copies wait, because a generator or function may fill the same dict or array for its next row.
+    """Collects objects that arrive one at a time into parts.
 
-    The user's functions are called before the next object is read. A part ends where a batch is full.
+    A row is only buffered if it is a copy, because a generator or a function may reuse the same dict or array for its
+    next row. Any other row ends its part. A part also ends where a batch is full. The user's `uuid` and `vector`
+    functions are called before the next object is read.
     """
 
     def __init__(self, row_of: Callable[[Any], Any], request: ImportRequest, batch_size: int | None) -> None:
@@ -234,7 +257,7 @@ class RowGroups:
         self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
-        """Take an object. Return True if the part has to be read before the next one."""
+        """Add an object. Return True if the caller must `take` and process the part before reading the next object."""
         row = self._plain_copy(item) if is_plain_row(item) else None
         kept, can_wait = row, row is not None
         if row is None:
@@ -259,7 +282,7 @@ class RowGroups:
         return not has_room or monotonic() > self._end
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
-        """Return `_copy_of_row(item)` and count its bytes, in one pass."""
+        """Copy a row like `_copy_of_row`, and add its size to the part's in the same pass. Returns None on failure."""
         row, size = item.copy(), 0
         for name, value in item.items():
             if value.__class__ is str:
@@ -276,14 +299,14 @@ class RowGroups:
         return row
 
     def take(self) -> Part:
-        """Return the rows that wait, which may be none."""
+        """Return the buffered rows as a part, which may be empty, and start a new part."""
         part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes)
         self._rows, self._items, self._computed, self._end = [], [], [], monotonic() + _SECONDS
         self._bytes = 0
         return part
 
     def parts(self, objects: Iterable[Any]) -> Iterator[Part]:
-        """Yield all rows. Those that were read before an error are yielded before it."""
+        """Yield the rows of all objects in parts. If the iterable raises, first yield the buffered rows."""
         try:
             for item in objects:
                 if item.__class__ is not dict and is_batch(item):
@@ -296,7 +319,7 @@ class RowGroups:
 
 
 def _copy_of_row(value: Any) -> Any:
-    """Return a copy of a dict, a list or an array, or None if it has values that need more than that."""
+    """Copy a dict, a list or a numpy array quickly. Returns None if it has values that need a conversion."""
     kind = value.__class__
     if kind is dict:
         copy = value.copy()

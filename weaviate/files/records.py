@@ -1,4 +1,4 @@
-"""The rows of files: dicts of strings from CSV and Excel, dicts of values from JSON and Parquet."""
+"""Opens a file as an import source: CSV and Excel give rows of strings, JSON and Parquet give typed values."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _PART_CHARACTERS = 2**20
-"""Long rows are read in smaller parts."""
+"""A part ends after about this many characters, so that long rows are read in smaller parts."""
 
 _ENDINGS = {
     **dict.fromkeys([".csv", ".tsv", ".tab"], "csv"),
@@ -47,7 +47,10 @@ _READABLE = ".csv, .tsv, .txt, .json, .jsonl, .xlsx or .parquet, and texts also 
 
 
 def file_kind(path: str) -> str:
-    """Return "csv", "json", "excel" or "parquet" by the ending of a file, or "text" if only its content tells."""
+    """Return "csv", "json", "excel" or "parquet" from a file's extension. Folders and URLs are "parquet".
+
+    Returns "text" for .txt files and standard input, whose format is detected from the content.
+    """
     if path == STANDARD_INPUT:
         return "text"
     if "://" in path or Path(path).is_dir():
@@ -61,7 +64,7 @@ def file_kind(path: str) -> str:
 
 
 def check_options(options: FileOptions) -> None:
-    """Raise `FileError` for values that options can't have, and warn of options that don't exist."""
+    """Raise `FileError` or `TypeError` if an option has an invalid value, and warn about unknown options."""
     known = [*FileOptions.__annotations__, *_ARGUMENTS]
     for name in options:
         if name not in known:
@@ -80,7 +83,7 @@ def check_options(options: FileOptions) -> None:
 
 
 class _TextFile:
-    """Opens a text, first for the survey and then for its rows."""
+    """A text file that is opened more than once: for the survey (`in_advance=True`), and then for the import."""
 
     def __init__(self, path: str, encoding: str | None) -> None:
         self.input = open_input(path)
@@ -91,12 +94,12 @@ class _TextFile:
         return InputText(file, self._encoding, is_strict=in_advance)
 
     def part_size(self, size: int, *, in_advance: bool) -> int:
-        """Return the size of parts. Rows of a pipe don't wait for later ones."""
+        """Return the number of rows per part: `size`, or 1 when importing from a pipe, so that no row is delayed."""
         return 1 if self.input.is_cut and not in_advance else size
 
 
 class CellSource(Source):
-    """A table of strings below a header."""
+    """The base of CSV and Excel sources, which have a header and rows of strings."""
 
     is_file = has_cells = True
 
@@ -107,7 +110,10 @@ class CellSource(Source):
 
     @abstractmethod
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
-        """Yield some rows below the header with their lines: lists of cells, or a `RecordError`."""
+        """Yield the rows below the header in lists of up to `size`.
+
+        Each row is its line number with a list of cells or a `RecordError`. `in_advance` is True for the survey.
+        """
 
     def survey(self, columns: Columns) -> None:
         self.count = len(self._header.titles)
@@ -130,7 +136,10 @@ class CellSource(Source):
             yield part
 
     def _checked(self, some: list[tuple[int, Any]]) -> Part:
-        """Return rows with one cell for each column. Rows without a value are skipped."""
+        """Return a part whose rows have one cell for each column.
+
+        Empty rows are skipped. A row with the wrong number of cells becomes a `RecordError`.
+        """
         width, null = len(self.names), self._null
         rows, lines, skipped = list[Any](), list[int](), list[SkippedRow]()
         for line, cells in some:
@@ -151,6 +160,7 @@ class CellSource(Source):
 
 
 def _chunks(records: Iterator[tuple[int, Any]], size: int, text: InputText | None) -> Iterator[list[tuple[int, Any]]]:
+    """Group records into lists of up to `size`. A list also ends after about `_PART_CHARACTERS` of `text`."""
     some: list[tuple[int, Any]] = []
     end = _PART_CHARACTERS
     for record in records:
@@ -187,7 +197,10 @@ class DelimitedSource(CellSource):
 
 
 def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collection[str]) -> Layout:
-    """Return the layout of a CSV file. If it has no header with the names in `columns`, these are its names."""
+    """Return the layout of a CSV file.
+
+    If the file has no header that contains the names in the option `columns`, the option names the file's columns.
+    """
     if columns := options.get("columns"):
         with suppress(FileError), file.open(in_advance=True) as text:
             layout = find_layout(text, {**options, "columns": None}, properties)
@@ -229,7 +242,7 @@ class SheetSource(CellSource):
 
 
 class JsonSource(Source):
-    """JSON lines, or lists of objects."""
+    """A file of JSON lines, or a JSON file with a list of objects."""
 
     is_file = reads_rows_key = True
 
@@ -251,7 +264,7 @@ class JsonSource(Source):
             try:
                 self.notes = check_single_object(last)
             except FileError as error:
-                if not self._has_lines:  # there, a line is a row by definition
+                if not self._has_lines:  # in JSON lines, a line is always a row
                     raise
                 self.notes = [error.note]
 
@@ -275,7 +288,10 @@ def _is_failed_row(row: Any) -> bool:
 
 
 def _described_row(line: int, row: Any) -> Part:
-    """Return a row that may have `_additional`. Objects that a server refused name their class and tenant there."""
+    """Return a part with one row, and turn the uuid and the vectors in the row's `_additional` into columns.
+
+    In a file of failed objects, `_additional` also names the class and the tenant, which become the part's `shard`.
+    """
     about = row.get(ABOUT) if is_object(row) else None
     if not is_object(about):
         return Part([row], [line])
@@ -285,7 +301,10 @@ def _described_row(line: int, row: Any) -> Part:
 
 
 def open_file(path: str, options: FileOptions, properties: Collection[str]) -> Source:
-    """Find out how a file is read. `properties`: the names of those that the class has."""
+    """Detect the format of a file, and return its source. `properties` are the property names of the class.
+
+    The source also gets the class definitions from the file's `.schema.json`, if there is one.
+    """
     kind = file_kind(path)
     if kind == "parquet":
         return ParquetSource(path)

@@ -1,4 +1,4 @@
-"""The way from the rows of a source to objects that can be sent. It asks the server only where it has to."""
+"""Turns the rows of a source into objects that are ready to send, with as few requests as possible."""
 
 from __future__ import annotations
 
@@ -53,15 +53,17 @@ if TYPE_CHECKING:
 _UUID_OF = itemgetter(1)
 _TABLE_ROWS = 200
 _WAITING_SECONDS = 1.0
-"""Rows of a slow source don't wait longer for later ones."""
+"""Buffered rows are processed when the next part arrives after this time, even if the buffer is not full."""
 
 
 class RowImport:
-    """Takes the parts of a source with `feed`, and puts their objects into `ready` in the same order.
+    """Converts the rows of an import to objects. `feed` takes parts, and `ready` has their objects in the same order.
 
-    Before that come `open`, `find_class`, `survey` and `start`. The first and third read, the others are requests.
-    `level`: the consistency level of the writes.
-    `is_command`: failed objects go to the class and tenant that they name.
+    First call `open`, `find_class`, `survey` and `start`, in this order. `open` and `survey` read the source.
+    `find_class` and `start` are flows, which send requests.
+
+    `level` is the consistency level of the writes. `is_command` is True for `weaviate import`, where the rows of a file
+    of failed objects go to the class and the tenant that they name.
     """
 
     source: Source
@@ -88,7 +90,7 @@ class RowImport:
         self.tally = Tally()
         self.ready: deque[ReadPart] = deque()
         self.is_dry = False
-        """True if nothing may be created."""
+        """True for a dry run, which must not create a class or a property."""
         self._say, self._said = say, set[str]()
         self._class = ClassLookUp(None, may_exist=False)
         self._knows_class = False
@@ -111,20 +113,20 @@ class RowImport:
         self._deadline = 0.0
 
     def say(self, note: Note) -> None:
-        """Tell the user something, once."""
+        """Report a note to the user, unless the same text was already reported."""
         if note.text not in self._said:
             self._said.add(note.text)
             self._say(note)
 
     def open(self) -> None:
-        """Open a table or an iterable. A file is opened when its class is known."""
+        """Open the source if it is a table or an iterable. Files need the class, so `survey` opens them later."""
         if not self.is_file:
             table = self.objects if isinstance(self.objects, Source) else open_table(self.objects)
             self.source = table or ObjectSource(self.objects, self.request)
             self._first_row = self.source.first_row()
 
     def find_class(self) -> Flow[None]:
-        """Get the definition of the class, so that the survey can leave out what it tells."""
+        """Fetch the class definition if the import needs it, so that the survey can skip existing properties."""
         name = self.request.class_name
         self._knows_class = not name or self.is_file or self._needs_class(self._first_row)
         if name and self._knows_class:
@@ -133,7 +135,10 @@ class RowImport:
                 self._class = ClassLookUp((yield from read_class(name)), may_exist=True)
 
     def _needs_class(self, row: JsonObject) -> bool:
-        """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
+        """Return True if the class definition is needed to convert this row.
+
+        It is not needed for a plain import of rows that only have integers and the vector that the user named.
+        """
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
@@ -146,7 +151,10 @@ class RowImport:
         )
 
     def survey(self) -> None:
-        """Read the source once if that is possible, and make the plan. Raises `FileError` if a file is unclear."""
+        """Survey the columns of the source, if it can be read twice, and make the import plan.
+
+        Raises `FileError` if the format of a file is ambiguous.
+        """
         definition, options = self._class.definition, self.request.options
         if self.is_file:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
@@ -167,7 +175,7 @@ class RowImport:
             self._read_first_rows(key, set(repeats.found))
 
     def _read_first_rows(self, key: str, wanted: set[str]) -> None:
-        """Keep the properties of the first row with each of these keys."""
+        """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""
         reader = RowReader(self.main.plan)
         names = [key, *reader.properties]
         parts = map(self.main.plan.edits.edit_part, self.source.parts(_TABLE_ROWS, ()))
@@ -181,7 +189,7 @@ class RowImport:
                     return
 
     def start(self) -> Flow[None]:
-        """Say what the user must know, and create what is missing."""
+        """Report the notes about the plan, and create the class and the properties that the import needs."""
         plan = self.main.plan
         if self.is_command and self.request.class_name and not self.main.may_have_objects:
             origin = "it is created from its schema" if plan.classes else "the server creates it from the data"
@@ -193,12 +201,12 @@ class RowImport:
         yield from self._prepare(self.main)
 
     def groups(self, batch_size: int | None) -> RowGroups:
-        """Return what makes parts of single objects, or of the rows of a table."""
+        """Return a `RowGroups` that collects this import's objects, or the rows of its table, into parts."""
         row_of = self.source.row_of if isinstance(self.source, ObjectSource) else dict[str, Any]
         return RowGroups(row_of, self.request, batch_size)
 
     def parts(self, batch_size: int | None) -> Iterator[Part]:
-        """Yield the parts of the source."""
+        """Return an iterator over the rows of the source, in parts whose size suits the source and the batch size."""
         source, has_functions = self.source, self.request.has_functions
         if isinstance(source, ObjectSource) and (source.is_stream or has_functions):
             return self.groups(batch_size).parts(source.objects)
@@ -213,7 +221,10 @@ class RowImport:
         return self.source.parts(size, self.main.plan.vector_columns().values())
 
     def feed(self, part: Part) -> bool:
-        """Take a part. Return True if `settle` has to run before the next one."""
+        """Convert a part, or buffer it if it has new columns or needs a lookup.
+
+        Returns True if the caller must run `settle` before feeding the next part.
+        """
         self.tally.read += len(part.rows)
         if part.skipped:
             self.tally.skip(part.skipped)
@@ -239,11 +250,15 @@ class RowImport:
 
     @property
     def _is_prompt(self) -> bool:
-        """True for an update from a generator, whose rows don't wait for later ones."""
+        """Return True for an update from a stream, whose rows are looked up at once instead of being buffered."""
         return self.request.patches and self.source.is_stream
 
     def _is_due(self, part: Part) -> bool:
-        """Count rows that wait, and return True if these are enough. A plan takes time for each of its columns."""
+        """Count a part as buffered, and return True if the buffered rows should be processed now.
+
+        That is the case after enough rows, bytes or time, and for a typed object. More columns allow more rows, because
+        planning takes time for each column.
+        """
         if not self._waiting:
             self._deadline = time.monotonic() + _WAITING_SECONDS
         self._waiting += len(part.rows)
@@ -252,12 +267,17 @@ class RowImport:
         return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
     def _kept(self, part: Part) -> Part:
+        """Return a part that is safe to buffer. Rows of a stream are copied, because a generator may reuse them."""
         if not self.source.is_stream:
             return part
         return replace(part, rows=list(map(detached, part.rows)), originals=list(map(detached, part.originals)))
 
     def settle(self, *, is_last: bool = False) -> Flow[None]:
-        """Plan for new columns, and look for older uuids. The first rows of a new class wait for more."""
+        """Process the buffered rows and move them to `ready`: plan new columns, and look up existing objects.
+
+        The first rows of a stream into a new class stay buffered once, so that types are inferred from more rows.
+        `is_last` says that no more rows will come.
+        """
         if self._unplanned:
             first = self._unplanned[0]
             destination = self.main if first.shard is None else self._destination_of(first, first.shard)
@@ -283,7 +303,7 @@ class RowImport:
         self._waiting = self._waiting_bytes = 0
 
     def _check_keys(self) -> Flow[None]:
-        """Warn before the first write if the class has keys under uuids that no look-up finds."""
+        """Warn before the first write if stored objects have uuids that can't be derived from their keys."""
         parts = [read for read, _ in self._unresolved]
         if self._unchecked is None or not parts:
             return
@@ -292,10 +312,10 @@ class RowImport:
             self.say(Note(text))
         elif text:
             warn_caller(text, UserWarning)
-        self._unchecked = None  # not before, so that no row is sent if the warning is an error
+        self._unchecked = None  # reset last, so that no row is sent if the warning is raised as an error
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
-        """Leave out the rows that exist, and compute the vectors of the others."""
+        """Drop the buffered rows that already exist, and call the user's `vector` function for the remaining rows."""
         before = [read for read, _ in self._unresolved]
         after = yield from existing.without(before)
         self.tally.skipped += sum(len(old.entries) - len(new.entries) for old, new in zip(before, after, strict=True))
@@ -307,12 +327,12 @@ class RowImport:
             self._count(self._unresolved.popleft()[0])
 
     def take_ready(self) -> Iterator[ReadPart]:
-        """Yield the parts that are ready, and forget them."""
+        """Remove and yield the parts that are ready to send."""
         while self.ready:
             yield self.ready.popleft()
 
     def give_up(self, reason: str) -> None:
-        """Make the rows that still wait ready, as failures."""
+        """Move all buffered rows to `ready` as failures, with this reason."""
         waiting = [(read.part, read.numbers) for read, _ in self._unresolved]
         for part, numbers in [*waiting, *((part, self._numbers_of(part)) for part in self._unplanned)]:
             self.ready.append(ReadPart(self.main, part, [(InterruptedError(reason), "", None)] * len(numbers), numbers))
@@ -320,12 +340,14 @@ class RowImport:
         self._unplanned.clear()
 
     def _learn_class(self, destination: Destination) -> Flow[None]:
+        """Fetch the class definition of a destination and pass it to the plan, unless that was already done."""
         if not destination.knows_class:
             found = yield from look_up_class(destination.class_name)
             destination.knows_class, destination.may_have_objects = True, found.may_exist
             plan = destination.plan
             plan.use_class(found.definition)
-            # Only whole numbers were sent so far, for which auto-schema adds a number. Other types are the user's.
+            # Only integers were sent so far, for which auto-schema adds `number` properties. So a property of any other
+            # type was defined by the user, and is not inferred.
             plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
 
     def _check_options(self) -> None:
@@ -336,6 +358,7 @@ class RowImport:
             self._has_checked_options = True
 
     def _prepare(self, destination: Destination) -> Flow[None]:
+        """Finalize the plan for the columns seen so far, create what the schema lacks, and renew the row reader."""
         plan = destination.plan
         plan.decide()
         if self._existing and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
@@ -366,7 +389,10 @@ class RowImport:
         destination.follow_plan()
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
-        """Return the destination of a failed object. Its columns are those of an export, whatever the options say."""
+        """Return the destination for rows from a file of failed objects. `shard` is the class and tenant they name.
+
+        These rows have the columns of an export, so the import's options for columns don't apply.
+        """
         request = self.request
         if request.uuid == CONTENT:  # the content may have been corrected
             part.rows = [omit(row, UUID_COLUMN) for row in part.rows]
@@ -380,6 +406,7 @@ class RowImport:
         return self._others[key]
 
     def _read(self, destination: Destination, part: Part) -> None:
+        """Convert the rows of a part to objects. Move them to `ready`, or buffer them if they need a lookup."""
         reader = destination.reader
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
         for note in destination.plan.decimals.notes.values():
@@ -404,17 +431,19 @@ class RowImport:
             self.ready.append(read)
 
     def _numbers_of(self, part: Part) -> range:
+        """Assign the next row indexes of the import to the rows of a part, and return them."""
         self._numbered += len(part.rows)
         return range(self._numbered - len(part.rows), self._numbered)
 
     def _keys_of(self, read: ReadPart) -> list[str]:
+        """Return the key that identifies each row's object when duplicates are counted."""
         destination, keys = read.destination, list(map(_UUID_OF, read.entries))
         if destination is self.main:
             return keys
         return [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
 
     def _renumber(self, read: ReadPart, older: dict[int, list[str]]) -> None:
-        """Give rows whose `id` an earlier row has a uuid of their own."""
+        """Give a separate uuid to each row whose `id` an earlier row already has."""
         keys = self._keys_of(read)
         if any(counts := (self.source.counter or self._counter).add(keys)):
             for position, (count, (values, uuid, vector)) in enumerate(zip(counts, read.entries, strict=True)):
@@ -425,7 +454,7 @@ class RowImport:
                         older[position] = [repeat_uuid(each, count) for each in older[position]]
 
     def _count(self, read: ReadPart) -> None:
-        """Count the rows that replace an earlier one, and make them ready."""
+        """Record the uuids of a part to count the rows that replace earlier rows, and move the part to `ready`."""
         destination = read.destination
         if not destination.renumbers:
             keys = self._keys_of(read)
@@ -435,22 +464,27 @@ class RowImport:
         self.ready.append(read)
 
     def final_tally(self) -> Tally:
-        """Return the counts after the last row. Only now they include the rows that were replaced."""
+        """Return the row counts, with `replaced` filled in. Call this after the last row."""
         self.tally.replaced = self._replaced.total()
         return self.tally
 
     def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
+        """Return the uuid, prefixed with the class and the tenant if they are not the import's own."""
         is_main = (class_name, tenant) == (self.main.class_name, self.main.tenant)
         return uuid if is_main else f"{class_name}/{tenant}/{uuid}"
 
     def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
-        """Count rows as failed, by class, tenant and uuid. Such a row replaces none, and is not replaced."""
+        """Count rows as failed. Each row is given as its class, tenant and uuid.
+
+        A failed row counts neither as replacing another row nor as being replaced.
+        """
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.uuids.has_key or self._others):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
 
 
 def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:
+    """Return an entry with the vector `compute(item)`. If the function raises a row error, the entry fails."""
     values, uuid, _ = entry
     try:
         return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))
@@ -459,5 +493,8 @@ def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entr
 
 
 def _is_typed(part: Part) -> bool:
-    """Return True for an object of a typed class. It can't wait, because the next one may refer to it."""
+    """Return True if a part ends with an object of a typed class.
+
+    That object can't be buffered: it needs its uuid now, because the next object may refer to it.
+    """
     return bool(part.items) and typed_object(part.items[-1]) is not None

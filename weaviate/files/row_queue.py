@@ -1,4 +1,4 @@
-"""Puts the rows of an import into the queue of an engine, and traces each failure back to its row."""
+"""Puts the rows of an import into the queue of a batch engine, and traces each failure back to its row."""
 
 from __future__ import annotations
 
@@ -28,14 +28,18 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 LINKED_ROWS = 2000
-"""The number of rows after which their references are sent."""
+"""A round ends, and its cross-references are sent, once this many rows have cross-references."""
 
 _MOST_FAILURES = 1000
 _SPOOLED_BYTES = 2**24
 
 
 class LinkedRow(NamedTuple):
-    """A row whose references are sent after it, each as property, class and uuid."""
+    """A row whose cross-references are sent separately, after its object.
+
+    `position` is its index in the round, and `key` is its class, tenant and uuid. Each of `links` is a property, a
+    target class and a target uuid.
+    """
 
     position: int
     key: tuple[str, str | None, str]
@@ -44,19 +48,20 @@ class LinkedRow(NamedTuple):
 
 
 class RowQueue:
-    """Queues rows in rounds: first their objects, then their references.
+    """Queues rows in rounds. Each round sends the objects first, and then their cross-references.
 
-    Servers refuse an object that refers to a later one, but take the same reference alone. With tenants its target
-    has to exist, so there is only one round.
+    The server rejects an object that refers to an object that does not exist yet, but accepts the same reference on its
+    own. With tenants, the target must exist in both cases, so there is only one round.
 
-    `on_failure`: gets each failed row in place of `failed`, so that memory does not grow with their number.
+    If `on_failure` is given, it is called with each failed row instead of collecting the rows in `failed`. Memory then
+    does not grow with the number of failures.
     """
 
     def __init__(self, engine: Engine, rows: RowImport, on_failure: Callable[[FailedItem], None] | None) -> None:
         self._engine, self._rows, self._on_failure = engine, rows, on_failure
         self.failed: list[FailedItem] = []
         self.accepted = 0
-        """The rows of ended rounds that the server stored, also those that were replaced."""
+        """The number of rows that the server stored in finished rounds, including rows that were replaced later."""
         self._start_round()
 
     def _start_round(self) -> None:
@@ -70,17 +75,17 @@ class RowQueue:
 
     @property
     def is_full(self) -> bool:
-        """True if the round should end."""
+        """Return True if the round should end, because it has many rows with cross-references or many failures."""
         has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MOST_FAILURES
         return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
 
     @property
     def uses_file(self) -> bool:
-        """True if the rows with references have moved from memory to a temporary file."""
+        """Return True if the rows with cross-references have spilled from memory to a temporary file."""
         return self._spooled_bytes > _SPOOLED_BYTES
 
     def add(self, read: ReadPart) -> None:
-        """Queue the objects of a part. Those that can't be sent count as failed."""
+        """Encode and queue the objects of a part. Rows that are invalid or can't be encoded count as failed."""
         destination, part = read.destination, read.part
         name, tenant, as_message = destination.class_name, destination.tenant, self._engine.as_message
         if part.lines:
@@ -118,6 +123,7 @@ class RowQueue:
         self._queue(name, tenant, encoded)
 
     def _queue(self, name: str, tenant: str | None, encoded: list[tuple[str, bytes, bool]]) -> None:
+        """Pass the encoded objects to the engine's queue, and empty the list `encoded`."""
         self._size += len(encoded)
         if len(encoded) == 1:
             uuid, payload, plain = encoded[0]
@@ -127,7 +133,7 @@ class RowQueue:
         encoded.clear()
 
     def _sent_later(self, destination: Destination) -> list[str]:
-        """Return the cross-references whose targets may come later. Others stay in their objects."""
+        """Return the reference properties to send after the objects, because their targets may be later rows."""
         source, references = destination.plan.source, destination.reader.references
         if self._rows.is_command or source.classes:
             return list(references)
@@ -135,6 +141,7 @@ class RowQueue:
         return [name for name, classes in references.items() if own in classes and not source.is_stream]
 
     def _keep(self, row: LinkedRow, *, is_repeated: bool) -> None:
+        """Save a row's cross-references for the end of the round. `is_repeated` means an earlier row has its uuid."""
         if is_repeated and self.linked:
             self._latest[row.key] = row.position
         if row.links:
@@ -144,6 +151,7 @@ class RowQueue:
             self.linked += 1
 
     def _refuse(self, read: ReadPart, position: int, error: Exception) -> None:
+        """Record a row as failed without sending it."""
         failed = refused_row(read, position, error, is_command=self._rows.is_command)
         self._engine.queue.add_failed(failed)
         self._size += 1
@@ -151,7 +159,7 @@ class RowQueue:
             self._on_failure(failed)
 
     def linked_rows(self) -> Iterator[list[LinkedRow]]:
-        """Yield the rows of this round that have references, a few at a time."""
+        """Yield the rows of this round that have cross-references, in lists of up to 100."""
         spool = self._spool
         if spool is not None:
             spool.seek(0)
@@ -160,7 +168,7 @@ class RowQueue:
                 yield some
 
     def add_references(self, rows: list[LinkedRow]) -> None:
-        """Queue the references of rows, unless a later row has replaced them."""
+        """Queue the cross-references of these rows. Skips rows that are already done or replaced by a later row."""
         for row in rows:
             if row.position > self._linked_until and self._is_latest(row):
                 name, tenant, uuid = row.key
@@ -172,10 +180,14 @@ class RowQueue:
                 self._linked_until = row.position
 
     def _is_latest(self, row: LinkedRow) -> bool:
+        """Return True if no later row of this round has the same uuid."""
         return self._latest.get(row.key, row.position) == row.position
 
     def end_round(self) -> None:
-        """Count the rows of a round whose items all have a result. A row fails if one of its references did."""
+        """Count the stored and the failed rows of this round, and start a new round.
+
+        Call this when all queued items have a result. A row fails if one of its cross-references failed.
+        """
         queue = self._engine.queue
         items, stored = queue.failed(), queue.snapshot().stored
         queue.forget_finished()
@@ -206,6 +218,10 @@ class RowQueue:
                 self._on_failure(item)
 
     def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
+        """Return a failure for a stored row whose cross-references failed or were never sent, or else None.
+
+        `failure` is the first failed reference of the row, if there is one.
+        """
         if not self._is_latest(row):
             return None
         if failure:
@@ -218,7 +234,7 @@ class RowQueue:
 
 
 def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: bool) -> FailedItem:
-    """Return the failure of a row that is not sent. It has the row as the source has it."""
+    """Return the `FailedItem` for a row that can't be sent. Its payload has the row as the source gave it."""
     destination, part, uuid = read.destination, read.part, read.entries[position][1]
     index, line = read.numbers[position], part.lines[position] if part.lines else None
     given = part.items[position] if part.items else destination.reader.readable(part.original_row(position))
@@ -236,7 +252,7 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
 
 
 def _whole(row: LinkedRow) -> JsonObject:
-    """Return an object with its references."""
+    """Decode the object of a row, and put its cross-references back into its properties."""
     item = item_of(row.payload, "object")
     for name, class_name, uuid in row.links:
         item["properties"].setdefault(name, []).append({"beacon": beacon_of(uuid, class_name)})

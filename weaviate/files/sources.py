@@ -1,4 +1,4 @@
-"""The base of import sources, which yield rows with their own types and their place."""
+"""The base class of import sources, and the types and options that all sources share."""
 
 from __future__ import annotations
 
@@ -34,38 +34,38 @@ class ArrowDataset(Protocol):
 
 
 Objects: TypeAlias = "Iterable[Any] | ArrowStream | ArrowDataset | PathLike[str]"
-"""What `client.batch.import_objects` takes."""
+"""The inputs that `client.batch.import_objects` accepts."""
 
 AsyncObjects: TypeAlias = "Objects | AsyncIterable[Any]"
-"""`Objects` for asyncio."""
+"""The inputs that the async client accepts: `Objects`, or an async iterable."""
 
 UuidSource: TypeAlias = str | Callable[[Any], Any] | None
-"""Where the uuid of an object comes from: a key, or a function of the object."""
+"""The source of an object's uuid: the name of a key, or a function that is called with the object."""
 
 VectorSource: TypeAlias = UuidSource | Mapping[str, str]
-"""Where the vector of an object comes from: a key, the key of each named vector, or a function of the object."""
+"""The source of an object's vector: the name of a key, a key for each named vector, or a function of the object."""
 
 IfExists: TypeAlias = Literal["replace", "skip"]
 """Replace or skip a row whose uuid already exists."""
 
 Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
-"""Returns the survey of a column by its name."""
+"""A function that takes the name of a column and returns its survey."""
 
 
 class FileOptions(TypedDict, total=False):
-    """Options for a file whose content does not tell how to read it."""
+    """Options that say how to read a file or another source. Most are detected from the content by default."""
 
     encoding: str | None
     """The encoding of a text without a byte-order mark, such as "cp1252". Default: UTF-8."""
 
     separator: str | None
-    """The character between the cells of a CSV file. Default: comma, semicolon, tab or "|", as the lines show."""
+    """The character between the cells of a CSV file. By default, comma, semicolon, tab or "|" is detected."""
 
     decimal: str | None
-    """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""
+    """The decimal mark of numbers that are written as strings: "." or ",". By default, it is detected per column."""
 
     null: str | None
-    """A string that stands for no value, such as "NULL". Columns of other types than text know the common ones."""
+    """A string that means null, such as "NULL". In columns that are not text, the common ones are recognized."""
 
     skip_lines: int | None
     """The number of lines before the header of a CSV or Excel file."""
@@ -80,49 +80,51 @@ class FileOptions(TypedDict, total=False):
     """The properties for columns or nested values, such as {"Show Number": "number"}. None drops the value."""
 
     detect_types: bool
-    """Find the data types of the columns of a CSV file that are no properties yet. By default they are texts."""
+    """Detect the data types of CSV columns that have no property yet. By default, these columns become `text`."""
 
     date_order: Literal["dmy", "mdy"] | None
-    """The order of day and month in dates such as 03/04/2024. Without it they are no dates."""
+    """The order of day and month in dates such as 03/04/2024. Without it, such values are not read as dates."""
 
     quoting: bool | None
-    """False if quotes in a CSV file are characters like others, True if they enclose cells."""
+    """True if quotes enclose cells in a CSV file, and False if they are ordinary characters."""
 
     sheet: str | int | None
-    """The name of a sheet of an Excel file, or its number from 1. Default: the first."""
+    """The sheet of an Excel file: its name, or its number counted from 1. Default: the first sheet."""
 
     rows_key: str | None
-    """The key under which a JSON file has its rows, such as "data" or "data.Get.Article". "." for none."""
+    """The path to the rows in a JSON file, such as "data" or "data.Get.Article". "." means the top level."""
 
     schema: str | PathLike[str] | None
-    """A JSON file with the definition for a class that is missing. Default: the one that came with an export."""
+    """A JSON file with the definition to create a missing class from. Default: the schema of an export."""
 
 
 ASSIGNED_ID = "assignedId"
-"""The field of `_additional` with the uuid of a failed row whose `id` is not unique."""
+"""The field of `_additional` that records which uuid a failed row got, because its `id` may not be unique."""
 
 SURVEYED_ROWS = 1000
-"""The number of rows that a survey looks at together, and all that it sees of a source that is read once."""
+"""The number of rows that are surveyed at a time. A source that can be read only once is surveyed this far."""
 
 PART_BYTES = 2**22
-"""About the most bytes of the rows that are read together, or that wait for later ones."""
+"""The approximate limit on the size of the rows that are read at a time or buffered, in bytes."""
 
 ROW_ERRORS = (TypeError, ValueError, LookupError, AttributeError, OverflowError, RecursionError)
-"""Errors that fail one row and not the import."""
+"""The exceptions that fail a single row, and don't stop the import."""
 
 _SPARSE = 4
 
 
 @dataclass(slots=True)
 class Part:
-    """A few rows of a source. A row is a dict, or the exception that says why it is none.
+    """A chunk of consecutive rows from a source. Each row is a dict, or the exception from trying to read it.
 
-    `lines`: the line of each row of a file. `items`: the user's objects, if they are not the rows.
-    `shard`: the class and tenant of rows from a list of failed objects.
-    `types`: the Python types in each column of a table.
-    `computed`: the uuid and the vector of each row, if the user's functions were called already.
-    `size`: about the bytes of the rows, if they were counted already.
-    `originals`: the rows as the source has them, if `RowEdits` has edited `rows`.
+    * `lines`: the line number of each row, for files.
+    * `items`: the user's original objects, if the rows were converted from objects.
+    * `skipped`: the lines that were skipped, such as titles and empty rows.
+    * `shard`: the class and the tenant, for rows from a file of failed objects.
+    * `types`: the Python types that occur in each column, for tables.
+    * `computed`: the uuid and the vector of each row, if the user's functions were already called.
+    * `size`: the approximate size of the rows in bytes, if it is already known.
+    * `originals`: the rows as the source has them, if `RowEdits` has edited `rows`.
     """
 
     rows: list[Any]
@@ -141,28 +143,31 @@ class Part:
 
 
 class Source(ABC):
-    """A file, a table or an iterable."""
+    """The input of an import: a file, a table or an iterable."""
 
     is_file = False
-    """True for files. Names and values that a program hands over are taken more literally."""
+    """True for files. Their names and values are converted more freely than those of Python objects."""
 
     is_stream = False
-    """True if a survey sees nothing, because rows can be read only once."""
+    """True for an iterable that can be read only once, so that it can't be surveyed in advance."""
 
     is_cut = False
-    """True if the types of columns come from the first rows, so later ones may not fit."""
+    """True if the types of columns are inferred from the first rows only, so later rows may not fit."""
 
     has_cells = False
-    """True if all values are strings, which get their types from the columns."""
+    """True for CSV and Excel, whose values are all strings that are parsed by the type of their column."""
 
     is_sheet = False
     """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
 
     had_nulls = False
-    """True for the sources whose None was part of the content in version 0.1.0: dicts and polars."""
+    """True if version 0.1.0 included None values when it derived a uuid from a row's content: dicts and polars."""
 
     is_like_export = False
-    """True for Excel, and CSV with commas and CRLF, as `weaviate export` writes it. Dumps of databases have LF."""
+    """True if `weaviate export` may have written the file: Excel, or CSV with commas and CRLF line ends.
+
+    Database dumps have LF line ends.
+    """
 
     has_failed_rows = False
     """True for a file that `weaviate import --failed` wrote."""
@@ -175,7 +180,7 @@ class Source(ABC):
 
     separator = ""
     names: Sequence[str] = ()
-    """The columns, if all rows have the same."""
+    """The names of the columns, if all rows have the same columns."""
 
     index: Collection[str] = ()
     """The columns that are the named index of a dataframe."""
@@ -183,34 +188,40 @@ class Source(ABC):
     count: int | None = None
     notes: Sequence[Note] = ()
     classes: Sequence[JsonObject] = ()
-    """The definitions that an export brought along: its class, then those that it refers to."""
+    """The class definitions that came with an export: the exported class, then the classes that it refers to."""
 
     counter: UuidCounter | None = None
-    """Counts uuids together with other imports of the same data."""
+    """A uuid counter that is shared with parallel imports of the same data, such as Ray tasks."""
 
     share_inferred: Callable[[set[str]], set[str]] | None = None
-    """Takes the properties whose types this import infers, and returns them with those of these other imports."""
+    """A function that shares inferred properties with parallel imports of the same data.
+
+    It takes the names of the properties whose types this import infers, and returns those of all the imports.
+    """
 
     def first_row(self) -> JsonObject:
-        """Return the first row, if that is possible without using it up."""
+        """Return the first row without consuming it, or {} if that is not possible."""
         return {}
 
     def older_cells(self, row: JsonObject) -> dict[str, str]:
-        """Return the cells of a row that released versions read in another way, as they read them."""
+        """Return the cells of a row that earlier releases parsed differently, with the values they got, by column."""
         del row
         return {}
 
     @abstractmethod
     def survey(self, columns: Columns) -> None:
-        """Show the values of each column to its survey, before the first row is stored."""
+        """Pass the values of each column to `columns(name)`. This runs before the first row is stored."""
 
     @abstractmethod
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
-        """Yield all rows, at most `size` together. `vectors`: the columns that hold vectors."""
+        """Yield all rows, in parts of up to `size`. `vectors` names the columns that hold vectors."""
 
 
 def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:
-    """Show rows whose keys may differ to the surveys of their columns. Return False if these needed none."""
+    """Pass the values of dict rows to the survey of each column. The rows may have different keys.
+
+    Returns False if none of the columns needed more values.
+    """
     dicts: list[JsonObject] = [row for row in rows if row.__class__ is dict]
     keys: Iterable[object] = dict.fromkeys(chain.from_iterable(dicts))
     found: dict[str, list[Any]] = {name: [] for name in keys if isinstance(name, str) and columns(name).is_open}
@@ -223,7 +234,7 @@ def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:
 
 
 def size_of(value: Any) -> int:
-    """Return about the bytes of the strings, lists and arrays in a value."""
+    """Estimate the size of a value in bytes, including nested strings, lists and arrays."""
     try:
         return _size_of(value)
     except RecursionError:  # its row fails later
@@ -242,7 +253,7 @@ def _size_of(value: Any) -> int:
 
 
 def with_additional(row: JsonObject) -> JsonObject:
-    """Return a row with the uuid and the vectors of its `_additional` as columns, such as `_additional.id`."""
+    """Return a row in which the uuid and the vectors in `_additional` are also columns, such as `_additional.id`."""
     about = row[ABOUT]
     if not is_object(about):
         return row

@@ -21,13 +21,13 @@ if TYPE_CHECKING:
     from weaviate.files.table_header import Line
 
 LARGEST_SHEET = 2**32
-"""The most bytes of an unpacked sheet."""
+"""The maximum size of an uncompressed sheet, in bytes."""
 
 LARGEST_PART = 2**29
-"""The most bytes of each other unpacked part of a workbook, such as its strings. These are held in memory."""
+"""The maximum uncompressed size of any other part of a workbook, such as its strings, which is held in memory."""
 
 LARGEST_CELL = 2**24
-"""The most bytes of a cell. Excel allows 32,767 characters."""
+"""The maximum size of a cell, in bytes. Excel itself allows 32,767 characters."""
 
 _MOST_ROWS = 2**24
 _SAMPLED_ROWS = 200
@@ -39,24 +39,24 @@ _NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=[xX][0-9A-Fa-f
 
 
 class TypedCell(str):
-    """A number, date or boolean of a sheet, written in the one way that needs no guess. Text cells are plain `str`."""
+    """A number, date or boolean cell of a sheet, as a string in an unambiguous format. Text cells are plain `str`."""
 
     __slots__ = ()
 
 
 class EscapedCell(str):  # noqa: SLOT000 - strings can't have slots
-    """A text cell with control characters. `written` is how the file has it, and how version 0.3.0 read it."""
+    """A text cell whose `_xHHHH_` escapes were decoded. `written` is the raw text, which version 0.3.0 imported."""
 
     written: str
 
 
 def escape_cell(text: str) -> str:
-    """Return a string as a workbook has to hold it."""
+    """Escape the characters that a workbook's XML can't hold, such as control characters, as `_xHHHH_`."""
     return _NEEDS_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", text)
 
 
 def sheet_rows(path: str, name: str) -> Iterator[Line]:
-    """Yield the rows up to the last that has a value."""
+    """Yield the number and the cells of each row of the sheet `name`, up to the last non-empty row."""
     last = 0
     with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
         sheet = book[name]
@@ -77,7 +77,7 @@ def sheet_rows(path: str, name: str) -> Iterator[Line]:
 
 
 def sheet_names(path: str) -> list[str]:
-    """Return the names of the sheets. Raises `FileError` for a file beyond the limits."""
+    """Return the names of a workbook's sheets. Raises `FileError` if the file is damaged or exceeds a size limit."""
     try:
         with ZipFile(path) as archive:
             excess = next(_excesses(archive), None)
@@ -90,6 +90,7 @@ def sheet_names(path: str) -> list[str]:
 
 
 def _excesses(archive: ZipFile) -> Iterator[str]:
+    """Yield a message for each size limit that a part of the workbook exceeds."""
     for part in archive.infolist():
         if part.file_size > LARGEST_CELL and part.filename.endswith((".xml", ".rels")):
             limit = LARGEST_SHEET if "worksheets/" in part.filename else LARGEST_PART
@@ -101,7 +102,10 @@ def _excesses(archive: ZipFile) -> Iterator[str]:
 
 
 def _huge_cell(file: IO[bytes]) -> str | None:
-    """Return the place of a string that the XML parser would read into memory whole."""
+    """Return the location of the first text longer than `LARGEST_CELL`, such as "row 7", or None.
+
+    The XML parser would load such a text into memory in one piece.
+    """
     length = rows = 0
     while chunk := file.read(2**20):
         rows += chunk.count(b"<row")
@@ -138,6 +142,7 @@ def _text(cell: Any) -> str:
 
 
 def _notation(cell: Any) -> str:
+    """Format a number, date or boolean cell as a string."""
     if isinstance(cell, bool):
         return str(cell).lower()
     if isinstance(cell, float) and cell.is_integer():  # Excel has no whole numbers
@@ -150,7 +155,10 @@ def _notation(cell: Any) -> str:
 def find_sheet_header(
     path: str, name: str, skip_lines: int | None, renamed: Collection[str], columns: Sequence[str] | None
 ) -> Header:
-    """Return the header of a sheet. If the sheet has no header with the names in `columns`, these are its names."""
+    """Return the header of a sheet.
+
+    If the sheet has no header that contains the names in `columns`, then `columns` names the sheet's columns.
+    """
     if columns:
         with suppress(FileError):
             header = find_sheet_header(path, name, skip_lines, renamed, None)

@@ -1,4 +1,4 @@
-"""Finds the names of the columns in a table whose first lines may be a title or comments."""
+"""Finds the header of a table, which may come after title lines or comments."""
 
 from __future__ import annotations
 
@@ -15,25 +15,26 @@ Line = tuple[int, list[str]]
 """The number of a line and its cells."""
 
 _TITLE_WIDTH = 3
-"""From this number of columns on, a line with one filled cell is a title and not a header."""
+"""In a table with at least this many columns, a line with only one non-empty cell is a title and not a header."""
 
 
 class Header(NamedTuple):
-    """The names of the columns. Those without a name are called `column 3`.
+    """The column names of a table. A column without a name is named by its position, such as `column 3`.
 
-    `line`: the line with the names, or 0 if the file has none.
+    `line` is the number of the line with the names. If the file has no header, it is the number of skipped lines, or 0.
     """
 
     line: int
     names: list[str]
     titles: Sequence[int] = ()
-    """The lines above it that were taken for a title."""
+    """The numbers of the lines above the header that were skipped as titles."""
 
 
 def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: bool) -> Header | None:
-    """Return the first row that can be the header, or None if there are no rows.
+    """Return the header from the first row that is not a title, or None if all rows are empty.
 
-    `renamed`: the columns to which the user gives names. `is_given`: the user has said that the first row it is.
+    `renamed` are the columns that the user renames. `is_given` is True if the user has said that the first row is the
+    header. Raises `FileError` if it is unclear which row is the header.
     """
     filled = [(line, cells) for line, cells in rows if any(cell.strip() for cell in cells)]
     if not filled:
@@ -67,11 +68,12 @@ def has_columns(header: Header, columns: Sequence[str]) -> bool:
 
 
 def _used(cells: Sequence[str]) -> int:
-    """Return the number of cells up to the last that is filled."""
+    """Return the number of cells, not counting empty cells at the end."""
     return max((index for index, cell in enumerate(cells, 1) if cell.strip()), default=0)
 
 
 def _names(cells: Sequence[str], line: int, renamed: Collection[str]) -> list[str]:
+    """Return the column names for the cells of a header line. Raises `FileError` for duplicate names."""
     numbers = [column_number(index) for index in range(1, len(cells) + 1)]
     names = [
         number if number in renamed else cell.strip() or number for number, cell in zip(numbers, cells, strict=True)
@@ -88,5 +90,5 @@ def _names(cells: Sequence[str], line: int, renamed: Collection[str]) -> list[st
 
 
 def column_number(index: int) -> str:
-    """Return the name of a column that has none."""
+    """Return the name for an unnamed column at a position that counts from 1, such as `column 3`."""
     return f"column {index}"

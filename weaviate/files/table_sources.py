@@ -1,4 +1,4 @@
-"""The rows of dataframes, of everything that can become an Arrow table, and of Parquet files. Memory is bounded."""
+"""Import sources for dataframes, Arrow tables and Parquet files. They convert a limited number of rows at a time."""
 
 from __future__ import annotations
 
@@ -53,17 +53,18 @@ def open_table(objects: Any) -> Source | None:
 
 
 def is_arrow(objects: Any) -> bool:
-    """Return True for tables, streams and datasets."""
+    """Return True for an object that provides Arrow data: a table, a stream or a dataset."""
     return hasattr(objects, "__arrow_c_stream__") or hasattr(objects, "to_batches")
 
 
 def _fits_arrow(frame: Any) -> bool:
-    """Return True if pyarrow can read a dataframe of polars. Polars before 1.3 can't pass it on."""
+    """Return True if a polars dataframe can be read through pyarrow. That needs polars 1.3 or later."""
     has_arrow = find_spec("pyarrow") and find_spec("numpy") and hasattr(frame, "__arrow_c_stream__")
     return bool(has_arrow) and not _ONLY_POLARS.search(str(frame.dtypes))
 
 
 def _unique(names: Sequence[str]) -> list[str]:
+    """Return the column names as a list. Raises `ValueError` if a name occurs twice."""
     if len(set(names)) < len(names):
         twice = next(name for index, name in enumerate(names) if name in names[:index])
         raise ValueError(
@@ -73,11 +74,14 @@ def _unique(names: Sequence[str]) -> list[str]:
 
 
 class TableSource(Source):
-    """A source that is read by column."""
+    """The base of columnar sources, which convert slices of columns and then assemble the rows."""
 
     @abstractmethod
     def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
-        """Yield some rows as columns of Python values, with their number."""
+        """Yield the table in slices. Each slice is a dict of Python values by column, and its number of rows.
+
+        `vectors` names the columns that hold vectors.
+        """
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
         line = 1
@@ -92,7 +96,7 @@ class TableSource(Source):
 
 
 class PandasSource(TableSource):
-    """A dataframe of pandas. Its cells can be any Python objects. A named index is a column."""
+    """A pandas dataframe. Its cells can be any Python objects. A named index is imported as a column."""
 
     def __init__(self, frame: Any) -> None:
         self._frame = frame
@@ -108,6 +112,7 @@ class PandasSource(TableSource):
         self.index, self.names, self.count = list(self._levels), [*self._levels, *columns], len(frame)
 
     def _repeats_column(self, level: int, name: Any) -> bool:
+        """Return True if a level of the index has the same name and the same values as a column."""
         frame = self._frame
         return name in frame.columns and bool(frame[name].array.equals(frame.index.get_level_values(level).array))
 
@@ -143,7 +148,7 @@ class PandasSource(TableSource):
 
 
 def _label(value: Any) -> Any:
-    """Return a label of an index as something that can be sent. Periods and intervals become strings."""
+    """Convert a label of a pandas index to a value that can be sent. Periods and intervals become strings."""
     if isinstance(value, float):
         return value if math.isfinite(value) else str(value)
     is_sendable = value is None or issubclass(value.__class__, (str, int, date, UUID, tuple))
@@ -151,7 +156,7 @@ def _label(value: Any) -> Any:
 
 
 class PolarsSource(TableSource):
-    """A dataframe of polars that pyarrow can't read."""
+    """A polars dataframe that can't be read through pyarrow, and is read row by row instead."""
 
     had_nulls = True
 
@@ -181,7 +186,7 @@ class PolarsSource(TableSource):
 
 
 class ArrowSource(TableSource):
-    """A table, a dataset or a stream. The survey of a stream sees its schema and its first record batch."""
+    """An Arrow table, dataset or stream. For a stream, only the schema and the first record batch are surveyed."""
 
     def __init__(self, table: Any) -> None:
         self._table = table
@@ -226,9 +231,10 @@ class ParquetSource(TableSource):
             self.classes = for_columns(classes, fitting, has_uuids=UUID_COLUMN in kinds)
 
     def _fits(self, name: str, kind: Any, definition: JsonObject) -> bool:
+        """Return True if the column `name`, of the Arrow type `kind`, still matches its exported property."""
         if definition["dataType"] != ["int"] or not arrow_module("pyarrow.types").is_floating(kind):
             return fits_property(kind, definition)
-        # pandas makes floats of whole numbers with gaps.
+        # pandas converts an integer column to floats if it has missing values.
         batches = (_without_nan(batch) for file in self._files for batch in _file_batches(file, [name]))
         columns = (column for batch in batches for column in batch.columns)
         return all(value is None or value.is_integer() for column in columns for value in column.to_pylist())
@@ -248,7 +254,7 @@ class ParquetSource(TableSource):
 
 
 class _File(NamedTuple):
-    """A Parquet file. `folders`: the columns that are in its path, such as year=2026."""
+    """One file of a Parquet dataset. `folders` has the partition values from its path, such as year=2026."""
 
     open: Callable[[], Any]
     schema: Any
@@ -269,7 +275,10 @@ def _dataset(path: str) -> tuple[Any, int, list[_File]]:
 
 
 def _one_file(path: str) -> tuple[Any, int, list[_File]] | None:
-    """Return the same for a plain local file, without `pyarrow.dataset`, which loads pandas and takes 40 MB."""
+    """Return the schema, the number of rows and the file for a single local Parquet file, or None for other paths.
+
+    This avoids `pyarrow.dataset`, which loads pandas and takes 40 MB.
+    """
     if "=" in path or "://" in path or not Path(path).is_file():
         return None
     try:
@@ -282,7 +291,10 @@ def _one_file(path: str) -> tuple[Any, int, list[_File]] | None:
 
 
 def _file_batches(file: _File, names: list[str] | None) -> Iterator[Any]:
-    """Read a file in small parts. `Dataset.to_batches` would read whole row groups into memory."""
+    """Yield small record batches of a Parquet file, with the columns `names`, or with all columns for None.
+
+    `Dataset.to_batches` would read whole row groups into memory.
+    """
     with file.open() as source:
         reader = arrow_module("pyarrow.parquet").ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
         # The metadata counts a value that repeats only once, so the first rows are measured too.
@@ -295,11 +307,12 @@ def _file_batches(file: _File, names: list[str] | None) -> Iterator[Any]:
 
 
 def _rows_at_once(size: int, rows: int) -> int:
-    """Return how many rows to convert together, if so many rows have so many bytes."""
+    """Return the number of rows to convert at a time, given that a sample of `rows` rows takes `size` bytes."""
     return max(1, min(_ROWS_AT_ONCE, PART_BYTES * rows // max(1, size)))
 
 
 def _without_nan(batch: Any) -> Any:
+    """Return a record batch with null in place of NaN in its float columns."""
     for number, field in enumerate(batch.schema):
         if str(field.type) in {"halffloat", "float", "double"}:
             compute = arrow_module("pyarrow.compute")
@@ -316,7 +329,7 @@ def _sliced(batches: Iterable[Any]) -> Iterator[Any]:
 
 
 def _has_views(batch: Any) -> bool:
-    """Return True for the strings of polars, whose `nbytes` pyarrow can't tell."""
+    """Return True if a record batch has view types, such as polars strings, for which pyarrow has no `nbytes`."""
     return "_view" in str(batch.schema.types)
 
 
@@ -327,7 +340,7 @@ def _arrow_slices(batches: Iterable[Any], vectors: Collection[str]) -> Iterator[
 
 
 def _survey_batches(batches: Iterable[Any], names: Sequence[str], columns: Columns) -> None:
-    """Survey columns until more values of their Arrow type can't change anything."""
+    """Survey the columns `names` of record batches. Each column is read until more values can't change the result."""
     for rows in _sliced(batches):
         for name in names:
             column = columns(name)
