@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate.batch.results import FailedItem
-    from weaviate.files.import_report import Tally
+    from weaviate.files.import_report import ImportCounts
 
 _SHOWN_FAILURES = 5
 """The number of failures that are shown with their reasons."""
@@ -81,7 +81,7 @@ class RunReport:
             sys.stderr.write(f"\r\x1b[K{activity}: {count_text(self._read)}, {rate:,.0f} per second")
             sys.stderr.flush()
 
-    def account(self, tally: Tally) -> None:
+    def account(self, tally: ImportCounts) -> None:
         """Replace the counts of read, skipped and replaced rows with the final counts of an import."""
         self._read, self._skipped, self._replaced = tally.read, tally.skipped, tally.replaced
 

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from weaviate.files.import_report import RepeatedKeys
     from weaviate.files.value_types import ValueType
 
-_CODES = re.compile(
+_CODE_COLUMN = re.compile(
     r"zip|postal|postcode|plz|phone|(?-i:(?<![A-Za-z])mobile|Mobile|(?<![A-Z])MOBILE)|fax|isbn|iban|\bean|sku|barcode"
     r"|\btel(?![a-z])|telefon|\bssn",
     re.IGNORECASE,
@@ -36,8 +36,8 @@ _CODES = re.compile(
 """Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
 
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
-_LIKE_NO_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
-_WHOLE = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
+_UNLIKE_A_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
+_WHOLE_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 
 
 class ColumnSurvey:
@@ -71,12 +71,12 @@ class ColumnSurvey:
     @property
     def is_open(self) -> bool:
         """Return True if the survey still wants to see more values of this column."""
-        return not self.is_fixed and (self.first is None or self.values is not None or self._looks_at_each)
+        return not self.is_fixed and (self.first is None or self.values is not None or self._needs_each_value)
 
     @property
     def is_decided(self) -> bool:
         """Return True if more values of the same Python types can't change the result of the survey."""
-        return self.first is not None and not self._looks_at_each and (self.values is None or self.values.is_decided)
+        return self.first is not None and not self._needs_each_value and (self.values is None or self.values.is_decided)
 
     @property
     def needs_all(self) -> bool:
@@ -84,7 +84,7 @@ class ColumnSurvey:
         return self.values is not None or self.strings is not None
 
     @property
-    def _looks_at_each(self) -> bool:
+    def _needs_each_value(self) -> bool:
         return self._has_strings or self.repeats is not None or self.detection is not None
 
     def add(self, values: Sequence[Any]) -> None:
@@ -143,24 +143,32 @@ class CellSurvey:
         self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, is_sheet: bool
     ) -> None:
         self.name = name
-        self.is_new, self.is_int = data_type is None, data_type == "int"
+        self.is_new = data_type is None
+        self.is_int = data_type == "int"
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
         """The line and the cell of the first number with each decimal mark: ".", ",", or "?" for ambiguous."""
-        self._data_type, self._is_key, self._is_sheet = data_type, is_key, is_sheet
-        self._reads_strings = bool(options.get("detect_types")) and not _CODES.search(name)
+        self._data_type = data_type
+        self._is_key = is_key
+        self._is_sheet = is_sheet
+        self._reads_strings = bool(options.get("detect_types")) and not _CODE_COLUMN.search(name)
         detects = self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name))
         tests: dict[str, Callable[[str], bool]] = {**_TESTS, "date": partial(_is_date, options.get("date_order"))}
         self._tests = tests if detects and (is_sheet or not is_key) else {}
-        self._numbers = ({"."} if is_sheet else {".", ","}) if detects else set[str]()
+        self._number_marks: set[str] = set()  # the decimal marks with which all cells so far are numbers
+        if detects:
+            self._number_marks = {"."} if is_sheet else {".", ","}
         self._has_fraction = {".": False, ",": False}
-        self._has_values = self._has_typed_cells = self._needs_decimal = self._is_like_no_list = False
-        self._surplus_of_commas = 0
+        self._has_values = False
+        self._has_typed_cells = False
+        self._needs_decimal = False
+        self._is_unlike_a_list = False
+        self._surplus_of_commas = 0  # the number of cells with a comma, minus the number without
 
     @property
     def is_number(self) -> bool:
         """Return True if the column is read as numbers."""
-        return self._data_type in NUMBER_TYPES or bool(self._numbers)
+        return self._data_type in NUMBER_TYPES or bool(self._number_marks)
 
     def add(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Add more cells to the survey. `lines` has the line number of each cell."""
@@ -169,7 +177,7 @@ class CellSurvey:
                 self.null_lines[null] = lines[cells.index(null)]
         if self.is_number:
             self._find_marks(lines, cells)
-        if self._tests or self._numbers:
+        if self._tests or self._number_marks:
             filled = [cell for cell in cells if (text := cell.strip()) and text.lower() not in NULLS]
             self._has_values |= bool(filled)
             if self._is_sheet:
@@ -185,27 +193,27 @@ class CellSurvey:
         self._has_typed_cells |= len(texts) < len(cells)
         if texts and (self._is_key or not self._reads_strings):
             self._tests = {name: test for name, test in self._tests.items() if name.endswith("[]")}
-        for text in texts if self._numbers else ():
+        for text in texts if self._number_marks else ():
             is_plain = is_number(text, ".") if self._reads_strings else _SHORTEST_NUMBER.fullmatch(text)
             if not is_plain or decimal_mark(text) == "?":
-                self._numbers.clear()
+                self._number_marks.clear()
 
     def _narrow(self, cells: list[str]) -> None:
         """Rule out each data type that can't hold all of these cells."""
         self._tests = {name: test for name, test in self._tests.items() if all(map(test, cells))}
-        if "," in self._numbers:
+        if "," in self._number_marks:
             with_commas = [cell for cell in cells if "," in cell]
             self._surplus_of_commas += 2 * len(with_commas) - len(cells)
-            self._is_like_no_list = self._is_like_no_list or any(map(_LIKE_NO_LIST.search, with_commas))
-        if not self._numbers or all(map(_WHOLE.fullmatch, cells)):
+            self._is_unlike_a_list = self._is_unlike_a_list or any(map(_UNLIKE_A_LIST.search, with_commas))
+        if not self._number_marks or all(map(_WHOLE_NUMBER.fullmatch, cells)):
             return
         if self._is_sheet and all(map(_is_float, cells)):
             self._has_fraction["."] |= any(abs(float(cell)) > LARGEST_INT for cell in cells)
         elif self._is_sheet or self._is_key:
-            self._numbers.clear()
+            self._number_marks.clear()
         else:
-            self._numbers = {mark for mark in self._numbers if all(is_number(cell, mark) for cell in cells)}
-        for mark in self._numbers:
+            self._number_marks = {mark for mark in self._number_marks if all(is_number(cell, mark) for cell in cells)}
+        for mark in self._number_marks:
             self._has_fraction[mark] |= any(mark in cell or "e" in cell or "E" in cell for cell in cells)
 
     def _find_marks(self, lines: Sequence[int], cells: Sequence[str]) -> None:
@@ -221,12 +229,12 @@ class CellSurvey:
 
         Returns False if most cells have a comma, and some are unlikely to be lists, such as 0,5 or 12,50.
         """
-        return self._surplus_of_commas <= 0 or not self._is_like_no_list
+        return self._surplus_of_commas <= 0 or not self._is_unlike_a_list
 
     @property
     def has_mostly_commas(self) -> bool:
         """Return True if all cells of a new column are valid numbers with a decimal comma, and most contain one."""
-        return self._surplus_of_commas > 0 and "," in self._numbers
+        return self._surplus_of_commas > 0 and "," in self._number_marks
 
     def quoted(self, mark: str) -> str:
         """Return the first cell with this decimal mark for use in a message, such as "1,5 in line 3"."""
@@ -235,15 +243,15 @@ class CellSurvey:
 
     def keep_text(self) -> None:
         """Rule out numbers as the type of a new column with commas. `advice` then suggests the option `decimal`."""
-        self._needs_decimal = bool(self._numbers)
-        self._numbers.clear()
+        self._needs_decimal = bool(self._number_marks)
+        self._number_marks.clear()
 
     def data_type(self, decimal: str) -> str:
         """Return the data type that fits all cells, given the decimal mark. A column without values is `text`."""
         mark = "." if self._is_sheet else decimal
         if not self._has_values:
             return "text"
-        if mark in self._numbers and (self._has_typed_cells or not self._is_sheet):
+        if mark in self._number_marks and (self._has_typed_cells or not self._is_sheet):
             return "number" if self._has_fraction[mark] else "int"
         return next(iter(self._tests), "text")
 
@@ -254,7 +262,7 @@ class CellSurvey:
             return True
         if data_type not in NUMBER_TYPES:
             return self._tests.get(data_type, is_instant)(text)
-        if _WHOLE.fullmatch(text):
+        if _WHOLE_NUMBER.fullmatch(text):
             return True
         return not self._is_key and is_number(text, decimal) and (data_type == "number" or decimal not in text)
 
@@ -285,7 +293,7 @@ def _is_date(order: str | None, cell: str) -> bool:
         return False
 
 
-def _is_list(kinds: tuple[type, ...]) -> Callable[[str], bool]:
+def _list_test(kinds: tuple[type, ...]) -> Callable[[str], bool]:
     """Return a test for cells that hold a list, written as JSON or Python, with only items of these types."""
 
     def check(cell: str) -> bool:
@@ -307,6 +315,6 @@ def _is_long(item: Any) -> bool:
 
 _TESTS: dict[str, Callable[[str], bool]] = {
     "boolean": lambda cell: cell in {"t", "f"} or cell.lower() in {"true", "false"},
-    "text[]": _is_list((str,)),
-    "number[]": _is_list((int, float)),
+    "text[]": _list_test((str,)),
+    "number[]": _list_test((int, float)),
 }

@@ -40,16 +40,18 @@ class ExistingRows:
                 uuids = list(found)
                 found.difference_update(compress(uuids, self._sent[destination].add(uuids, 0)))
         return [
-            self._rest(read, existing[read.destination]) if read.destination in existing else read for read in parts
+            self._without_existing(read, existing[read.destination]) if read.destination in existing else read
+            for read in parts
         ]
 
-    def _rest(self, read: ReadPart, existing: set[str]) -> ReadPart:
+    def _without_existing(self, read: ReadPart, existing: set[str]) -> ReadPart:
         """Return a part without the rows whose uuid is in `existing`, and record the remaining uuids as sent."""
         kept = [uuid not in existing for _, uuid, _ in read.entries]
         if not all(kept):
             part = read.part
             rows, lines, items = (list(compress(each, kept)) for each in (part.rows, part.lines, part.items))
-            entries, repeats = list(compress(read.entries, kept)), list(compress(read.repeats, kept))
+            entries = list(compress(read.entries, kept))
+            repeats = list(compress(read.repeats, kept))
             originals = list(compress(part.originals, kept))
             part = replace(part, rows=rows, lines=lines, items=items, originals=originals)
             read = replace(read, part=part, entries=entries, repeats=repeats, numbers=[*compress(read.numbers, kept)])
@@ -85,8 +87,9 @@ class OlderUuids:
     """Finds objects that are stored under another uuid than their row gets today, as after an earlier release."""
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
-        self._look_up, self._say = look_up, say
-        self._taken = CompactCounter()
+        self._look_up = look_up
+        self._say = say
+        self._claimed = CompactCounter()
         self._can_read = True
 
     def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
@@ -102,7 +105,7 @@ class OlderUuids:
         for read, position, uuids in rows:
             values, uuid, vector = read.entries[position]
             if uuid not in current:
-                found = next((each for each in uuids if each in existing and self._take(each, uuid)), uuid)
+                found = next((each for each in uuids if each in existing and self._claim(each, uuid)), uuid)
                 read.entries[position] = values, found, vector
 
     def were_merged(self, destination: Destination, first_rows: Mapping[str, JsonObject]) -> Flow[bool]:
@@ -118,7 +121,9 @@ class OlderUuids:
         if existing and existing.isdisjoint(seconds) and not plan.request.creates:
             return True
         names = {target.name for target in plan.property_targets().values()} - {*destination.reader.references}
-        for uuid in sorted(existing) if existing.isdisjoint(seconds) else ():
+        if not existing.isdisjoint(seconds):
+            return False
+        for uuid in sorted(existing):
             stored = yield from self._look_up.read(destination, uuid)
             first = ObjectContent.of({"properties": first_rows[uuid]})
             if stored and names & differences(first, ObjectContent.of(stored), plan.definition or {}):
@@ -140,12 +145,12 @@ class OlderUuids:
             return set()
         return set[str]().union(*found.values())
 
-    def _take(self, older: str, uuid: str) -> bool:
+    def _claim(self, older: str, uuid: str) -> bool:
         """Claim the uuid `older` for the row with `uuid`. Return False if a row with another uuid has claimed it.
 
         Rows that an earlier release stored as one object may be separate objects now.
         """
-        if self._taken.add([older]) == [0]:
-            self._taken.add([older + uuid])
+        if self._claimed.add([older]) == [0]:
+            self._claimed.add([older + uuid])
             return True
-        return self._taken.add([older + uuid], 0) != [0]
+        return self._claimed.add([older + uuid], 0) != [0]

@@ -164,7 +164,7 @@ class ReplacedRows:
 
 
 @dataclass(slots=True)
-class Tally:
+class ImportCounts:
     """The row counts of an import.
 
     `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts

@@ -61,7 +61,8 @@ class ObjectSource(Source):
         if is_list_or_tuple(objects) and objects and is_batch(objects[0]):
             objects = list(chain.from_iterable(objects))
         self.objects: Any = objects
-        self._request, self._class_name = request, request.given_class or request.class_name
+        self._request = request
+        self._class_name = request.given_class or request.class_name
         self._tenant = request.tenant
         self._checks_tenant = request.is_tenant_implied and request.tenant is not None
         self.count = len(objects) if isinstance(objects, Sized) else None
@@ -72,11 +73,13 @@ class ObjectSource(Source):
         return row if is_object(row) else {}
 
     def survey(self, columns: Columns) -> None:
-        for start in () if self.is_stream else range(0, len(self.objects), SURVEYED_ROWS):
+        if self.is_stream:
+            return
+        for start in range(0, len(self.objects), SURVEYED_ROWS):
             items = self.objects[start : start + SURVEYED_ROWS]
             rows = [item if is_plain_row(item) else self.row_of(item) for item in items]
             if not survey_rows(self.edit_rows(rows), columns) and not isinstance(items[0], Mapping):
-                return  # the class has all of their fields
+                return  # the class has all fields of these objects, and later objects have the same fields
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
         del vectors
@@ -238,7 +241,7 @@ def _copy(value: Any) -> Any:
 PART_ROWS = 50
 
 _IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
-_SECONDS = 0.1
+_MAX_WAIT_SECONDS = 0.1
 
 
 class RowGroups:
@@ -250,21 +253,28 @@ class RowGroups:
     """
 
     def __init__(self, row_of: Callable[[Any], Any], request: ImportRequest, batch_size: int | None) -> None:
-        self._row_of, self._batch_size = row_of, batch_size or PART_ROWS
+        self._row_of = row_of
+        self._batch_size = batch_size or PART_ROWS
         self._compute = request.compute if request.has_functions else None
-        self._rows, self._items, self._computed = list[Any](), list[Any](), list[Any]()
-        self._count, self._bytes, self._end = 0, 0, monotonic() + _SECONDS
+        self._rows = list[Any]()
+        self._items = list[Any]()
+        self._computed = list[Any]()
+        self._count = 0
+        self._bytes = 0
+        self._deadline = monotonic() + _MAX_WAIT_SECONDS
         self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
         """Add an object. Return True if the caller must `take` and process the part before reading the next object."""
         row = self._plain_copy(item) if is_plain_row(item) else None
-        kept, can_wait = row, row is not None
+        kept = row
+        can_wait = row is not None
         if row is None:
             row = self._row_of(item)
             kept = detached(item) if self._keeps_items else item
             is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
-            can_wait = is_flat and row is not item and not typed_object(item)  # the next one may refer to it
+            # A typed object is not buffered, because the next object may refer to it.
+            can_wait = is_flat and row is not item and not typed_object(item)
             flat: Any = row
             self._bytes += (
                 sum(len(each) for each in flat.values() if each.__class__ is str) if is_flat else size_of(row)
@@ -273,17 +283,22 @@ class RowGroups:
             uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
             if vector is not None and can_wait:
                 copy = _copy_of_row(vector)
-                vector, can_wait = (vector, False) if copy is None else (copy, True)
+                if copy is None:
+                    can_wait = False
+                else:
+                    vector = copy
             self._computed.append((uuid, vector))
         self._items.append(kept)
         self._rows.append(row)
         self._count += 1
+        # The remainder is 0 at the end of a batch, and after every `PART_ROWS` rows within a batch.
         has_room = can_wait and self._count % self._batch_size % PART_ROWS and self._bytes < PART_BYTES
-        return not has_room or monotonic() > self._end
+        return not has_room or monotonic() > self._deadline
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
         """Copy a row like `_copy_of_row`, and add its size to the part's in the same pass. Returns None on failure."""
-        row, size = item.copy(), 0
+        row = item.copy()
+        size = 0
         for name, value in item.items():
             if value.__class__ is str:
                 size += len(value)
@@ -301,7 +316,10 @@ class RowGroups:
     def take(self) -> Part:
         """Return the buffered rows as a part, which may be empty, and start a new part."""
         part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes)
-        self._rows, self._items, self._computed, self._end = [], [], [], monotonic() + _SECONDS
+        self._rows = []
+        self._items = []
+        self._computed = []
+        self._deadline = monotonic() + _MAX_WAIT_SECONDS
         self._bytes = 0
         return part
 
@@ -314,7 +332,7 @@ class RowGroups:
                 elif self.add(item):
                     yield self.take()
         finally:
-            if self._rows:  # none if the caller stops
+            if self._rows:  # always empty if the caller closes this generator
                 yield self.take()
 
 
@@ -334,4 +352,6 @@ def _copy_of_row(value: Any) -> Any:
             return None if references(value) else value[:]
         copy = list(map(_copy_of_row, value))
         return None if any(item is None for item in copy) else copy
-    return value.copy() if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject else None
+    if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject:
+        return value.copy()
+    return None

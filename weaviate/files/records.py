@@ -119,7 +119,7 @@ class CellSource(Source):
         self.count = len(self._header.titles)
         for some in self.cells(SURVEYED_ROWS, in_advance=True):
             self.count += len(some)
-            part = self._checked(some)
+            part = self._validated_part(some)
             lines = [line for line, row in zip(part.lines, part.rows, strict=True) if row.__class__ is list]
             rows = [row for row in part.rows if row.__class__ is list]
             for name, cells in zip(self.names, zip(*rows, strict=True), strict=False):
@@ -131,17 +131,20 @@ class CellSource(Source):
             reason = f"above the header in line {self._header.line}"
             yield Part([], skipped=[SkippedRow(line, reason) for line in self._header.titles])
         names = self.names
-        for part in map(self._checked, self.cells(size, in_advance=False)):
+        for part in map(self._validated_part, self.cells(size, in_advance=False)):
             part.rows = [dict(zip(names, row)) if row.__class__ is list else row for row in part.rows]  # noqa: B905
             yield part
 
-    def _checked(self, some: list[tuple[int, Any]]) -> Part:
+    def _validated_part(self, some: list[tuple[int, Any]]) -> Part:
         """Return a part whose rows have one cell for each column.
 
         Empty rows are skipped. A row with the wrong number of cells becomes a `RecordError`.
         """
-        width, null = len(self.names), self._null
-        rows, lines, skipped = list[Any](), list[int](), list[SkippedRow]()
+        width = len(self.names)
+        null = self._null
+        rows = list[Any]()
+        lines = list[int]()
+        skipped = list[SkippedRow]()
         for line, cells in some:
             row = cells
             if cells.__class__ is list:
@@ -167,7 +170,8 @@ def _chunks(records: Iterator[tuple[int, Any]], size: int, text: InputText | Non
         some.append(record)
         if len(some) == size or (text is not None and text.characters > end):
             yield some
-            some, end = [], _PART_CHARACTERS + (text.characters if text else 0)
+            some = []
+            end = _PART_CHARACTERS + (text.characters if text else 0)
     if some:
         yield some
 
@@ -181,8 +185,10 @@ class DelimitedSource(CellSource):
             with file.open(in_advance=True) as text:
                 layout = settle_quoting(text, layout)
         super().__init__(layout.header, options.get("null"))
-        self._file, self._layout = file, layout
-        self.separator, self.notes = layout.separator, layout.notes
+        self._file = file
+        self._layout = layout
+        self.separator = layout.separator
+        self.notes = layout.notes
         self.is_like_export = layout.separator == "," and layout.has_crlf
 
     def older_cells(self, row: JsonObject) -> dict[str, str]:
@@ -216,7 +222,8 @@ class SheetSource(CellSource):
     is_sheet = is_like_export = True
 
     def __init__(self, path: str, options: FileOptions) -> None:
-        sheets, wanted = sheet_names(path), options.get("sheet")
+        sheets = sheet_names(path)
+        wanted = options.get("sheet")
         choices = {str(number): name for number, name in enumerate(sheets, 1)}
         if isinstance(wanted, str):
             choices |= {name.casefold(): name for name in sheets}
@@ -226,7 +233,8 @@ class SheetSource(CellSource):
         renamed = options.get("rename") or {}
         header = find_sheet_header(path, sheet, options.get("skip_lines"), renamed, options.get("columns"))
         super().__init__(header, options.get("null"))
-        self._path, self._sheet = path, sheet
+        self._path = path
+        self._sheet = sheet
         if len(sheets) > 1 and wanted is None:
             text = f"the file has {len(sheets)} sheets, and only the first is read: {sheet}. For another"
             self.notes = [Note(text, "sheet", sheets[1])]
@@ -236,7 +244,8 @@ class SheetSource(CellSource):
 
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         del in_advance
-        width, rows = len(self.names), sheet_rows(self._path, self._sheet)
+        width = len(self.names)
+        rows = sheet_rows(self._path, self._sheet)
         below = ((line, cells + [""] * (width - len(cells))) for line, cells in rows if line > self._header.line)
         return _chunks(below, size, None)
 
@@ -247,12 +256,14 @@ class JsonSource(Source):
     is_file = reads_rows_key = True
 
     def __init__(self, path: str, file: _TextFile, rows_key: str | None, properties: Collection[str]) -> None:
-        self._file, self._rows_key = file, rows_key
+        self._file = file
+        self._rows_key = rows_key
         self._properties = set(map(name_key, properties))
         self._has_lines = path.lower().removesuffix(".gz").endswith((".jsonl", ".ndjson", STANDARD_INPUT))
 
     def survey(self, columns: Columns) -> None:
-        self.count, last = 0, None
+        self.count = 0
+        last = None
         for part in self._parts(SURVEYED_ROWS, in_advance=True):
             self.count += len(part.rows)
             if part.shard is None:
@@ -277,7 +288,7 @@ class JsonSource(Source):
             records = json_records(text, self._rows_key, is_cut=in_advance and self._file.input.is_cut)
             for some in _chunks(records, self._file.part_size(size, in_advance=in_advance), text):
                 if [row for _, row in some if row.__class__ is dict and ABOUT in row]:
-                    yield from (_described_row(line, row) for line, row in some)
+                    yield from (_part_with_additional(line, row) for line, row in some)
                 else:
                     yield Part([row for _, row in some], [line for line, _ in some])
 
@@ -287,7 +298,7 @@ def _is_failed_row(row: Any) -> bool:
     return is_object(row) and is_object(row.get(ABOUT)) and "error" in row[ABOUT]
 
 
-def _described_row(line: int, row: Any) -> Part:
+def _part_with_additional(line: int, row: Any) -> Part:
     """Return a part with one row, and turn the uuid and the vectors in the row's `_additional` into columns.
 
     In a file of failed objects, `_additional` also names the class and the tenant, which become the part's `shard`.
@@ -295,8 +306,11 @@ def _described_row(line: int, row: Any) -> Part:
     about = row.get(ABOUT) if is_object(row) else None
     if not is_object(about):
         return Part([row], [line])
-    name, tenant = about.get("class"), about.get("tenant")
-    shard = (name, str(tenant) if tenant else None) if name and isinstance(name, str) else None
+    name = about.get("class")
+    tenant = about.get("tenant")
+    shard = None
+    if name and isinstance(name, str):
+        shard = (name, str(tenant) if tenant else None)
     return Part([with_additional(row)], [line], shard=shard)
 
 
@@ -318,10 +332,12 @@ def open_file(path: str, options: FileOptions, properties: Collection[str]) -> S
         else:
             source = DelimitedSource(file, options, properties)
         source.is_cut = file.input.is_cut
-    if path != STANDARD_INPUT and not options.get("schema") and (beside := schema_path(path)).is_file():
-        content = beside.read_bytes()
-        if b'"classes"' in content[:100] or b'"dataType"' in content:  # a JSON Schema may have this name too
-            source.classes = read_classes(content, str(beside))
+    if path != STANDARD_INPUT and not options.get("schema"):
+        schema_file = schema_path(path)
+        if schema_file.is_file():
+            content = schema_file.read_bytes()
+            if b'"classes"' in content[:100] or b'"dataType"' in content:  # a JSON Schema may have this name too
+                source.classes = read_classes(content, str(schema_file))
     return source
 
 

@@ -26,7 +26,7 @@ from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, pr
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan
-from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
+from weaviate.files.import_report import CompactCounter, FileError, ImportCounts, Note, ReplacedRows
 from weaviate.files.import_request import ImportRequest
 from weaviate.files.key_spellings import KeySpellings
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
@@ -87,35 +87,39 @@ class RowImport:
         self.request = replace(request, row_names=names, is_strict=connection.validation == "schema")
         self.is_command = is_command
         self.is_file = isinstance(objects, (str, os.PathLike))
-        self.tally = Tally()
+        self.tally = ImportCounts()
         self.ready: deque[ReadPart] = deque()
         self.is_dry = False
         """True for a dry run, which must not create a class or a property."""
-        self._say, self._said = say, set[str]()
+        self._say = say
+        self._reported = set[str]()
         self._class = ClassLookUp(None, may_exist=False)
         self._knows_class = False
         self._first_row: JsonObject = {}
-        self._others: dict[tuple[str, str | None], Destination] = {}
+        self._other_destinations: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
         self._replaced = ReplacedRows(None)
         self._connection = connection
         self._look_up = look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
-        self._unchecked: KeySpellings | None = None
+        self._unchecked_spellings: KeySpellings | None = None
         self._twins = TwinVectors(look_up, self.say)
         self._first_of_repeated: dict[str, JsonObject] = {}
-        self._unplanned: deque[Part] = deque()
+        self._unplanned: deque[Part] = deque()  # parts that wait for the plan to cover their columns
+        # Converted parts that wait for a lookup, each with the older uuids that its rows may have.
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
         self._looks_ahead = False
         self._has_checked_options = False
-        self._numbered = self._waiting = self._waiting_bytes = 0
+        self._numbered = 0
+        self._waiting = 0
+        self._waiting_bytes = 0
         self._deadline = 0.0
 
     def say(self, note: Note) -> None:
         """Report a note to the user, unless the same text was already reported."""
-        if note.text not in self._said:
-            self._said.add(note.text)
+        if note.text not in self._reported:
+            self._reported.add(note.text)
             self._say(note)
 
     def open(self) -> None:
@@ -155,7 +159,8 @@ class RowImport:
 
         Raises `FileError` if the format of a file is ambiguous.
         """
-        definition, options = self._class.definition, self.request.options
+        definition = self._class.definition
+        options = self.request.options
         if self.is_file:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
         elif isinstance(self.source, ObjectSource):
@@ -171,8 +176,10 @@ class RowImport:
         self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
         key = plan.names.uuid
-        if key and plan.derives_uuids and (repeats := plan.columns[key].repeats) and repeats.found:
-            self._read_first_rows(key, set(repeats.found))
+        if key and plan.derives_uuids:
+            repeats = plan.columns[key].repeats
+            if repeats and repeats.found:
+                self._read_first_rows(key, set(repeats.found))
 
     def _read_first_rows(self, key: str, wanted: set[str]) -> None:
         """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""
@@ -196,7 +203,7 @@ class RowImport:
             self.say(Note(f"{self.request.class_name} does not exist, so {origin}"))
         first = {name: column.first for name, column in plan.columns.items()}
         if self._needs_class(first) or any(map(plan.needs_definition, first)):
-            yield from self._learn_class(self.main)
+            yield from self._fetch_class(self.main)
         plan.merges_rows = yield from self._older.were_merged(self.main, self._first_of_repeated)
         yield from self._prepare(self.main)
 
@@ -207,7 +214,8 @@ class RowImport:
 
     def parts(self, batch_size: int | None) -> Iterator[Part]:
         """Return an iterator over the rows of the source, in parts whose size suits the source and the batch size."""
-        source, has_functions = self.source, self.request.has_functions
+        source = self.source
+        has_functions = self.request.has_functions
         if isinstance(source, ObjectSource) and (source.is_stream or has_functions):
             return self.groups(batch_size).parts(source.objects)
         if has_functions and source.is_file:  # what a function returns is encoded before its next call
@@ -233,11 +241,11 @@ class RowImport:
             self._check_typed_update()
         part = destination.plan.edits.edit_part(part)
         if self._unplanned or not destination.covers(part):
-            self._unplanned.append(self._kept(part))
+            self._unplanned.append(self._safe_to_buffer(part))
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
+        return bool(self._unresolved) and (self._is_streamed_update or self._is_due(part))
 
     def _check_typed_update(self) -> None:
         """Raise `TypeError` if options select columns, because an update sends all changes of a typed object."""
@@ -249,7 +257,7 @@ class RowImport:
             )
 
     @property
-    def _is_prompt(self) -> bool:
+    def _is_streamed_update(self) -> bool:
         """Return True for an update from a stream, whose rows are looked up at once instead of being buffered."""
         return self.request.patches and self.source.is_stream
 
@@ -266,7 +274,7 @@ class RowImport:
         is_full = self._waiting >= max(SURVEYED_ROWS, len(self.main.seen)) or self._waiting_bytes >= PART_BYTES
         return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
-    def _kept(self, part: Part) -> Part:
+    def _safe_to_buffer(self, part: Part) -> Part:
         """Return a part that is safe to buffer. Rows of a stream are copied, because a generator may reuse them."""
         if not self.source.is_stream:
             return part
@@ -283,9 +291,10 @@ class RowImport:
             destination = self.main if first.shard is None else self._destination_of(first, first.shard)
             rows = [row for part in self._unplanned for row in part.rows if row.__class__ is dict]
             if first.shard or any(map(self._needs_class, rows)):
-                yield from self._learn_class(destination)
+                yield from self._fetch_class(destination)
             is_new = destination.knows_class and not destination.may_have_objects
-            waits, self._looks_ahead = self._looks_ahead and is_new and not (is_last or _is_typed(first)), False
+            waits = self._looks_ahead and is_new and not (is_last or _is_typed(first))
+            self._looks_ahead = False
             if waits:
                 return
             survey_rows(rows, destination.plan.column)
@@ -299,20 +308,21 @@ class RowImport:
             yield from self._skip(self._existing)
         yield from self._twins.drop_outdated([read for read, _ in self._unresolved])
         while self._unresolved:
-            self._count(self._unresolved.popleft()[0])
+            self._make_ready(self._unresolved.popleft()[0])
         self._waiting = self._waiting_bytes = 0
 
     def _check_keys(self) -> Flow[None]:
         """Warn before the first write if stored objects have uuids that can't be derived from their keys."""
         parts = [read for read, _ in self._unresolved]
-        if self._unchecked is None or not parts:
+        if self._unchecked_spellings is None or not parts:
             return
-        text = yield from self._unchecked.check(parts, self._older)
+        text = yield from self._unchecked_spellings.check(parts, self._older)
         if text and (self.is_command or self.source.counter is not None):  # the tasks of Ray show no warnings
             self.say(Note(text))
         elif text:
             warn_caller(text, UserWarning)
-        self._unchecked = None  # reset last, so that no row is sent if the warning is raised as an error
+        # Reset this last, so that no row is sent if the warning is raised as an error.
+        self._unchecked_spellings = None
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
         """Drop the buffered rows that already exist, and call the user's `vector` function for the remaining rows."""
@@ -324,7 +334,7 @@ class RowImport:
             read = self._unresolved[0][0]
             items = read.part.items or read.part.rows
             read.entries = [_with_vector(entry, compute, item) for entry, item in zip(read.entries, items, strict=True)]
-            self._count(self._unresolved.popleft()[0])
+            self._make_ready(self._unresolved.popleft()[0])
 
     def take_ready(self) -> Iterator[ReadPart]:
         """Remove and yield the parts that are ready to send."""
@@ -339,11 +349,12 @@ class RowImport:
         self._unresolved.clear()
         self._unplanned.clear()
 
-    def _learn_class(self, destination: Destination) -> Flow[None]:
+    def _fetch_class(self, destination: Destination) -> Flow[None]:
         """Fetch the class definition of a destination and pass it to the plan, unless that was already done."""
         if not destination.knows_class:
             found = yield from look_up_class(destination.class_name)
-            destination.knows_class, destination.may_have_objects = True, found.may_exist
+            destination.knows_class = True
+            destination.may_have_objects = found.may_exist
             plan = destination.plan
             plan.use_class(found.definition)
             # Only integers were sent so far, for which auto-schema adds `number` properties. So a property of any other
@@ -368,25 +379,40 @@ class RowImport:
         plan.fix_types()
         plan.refuse_old_names()
         if destination.class_name:
-            for note in notes_of(plan):
-                self.say(note)
-            plan.is_hidden = plan.definition is None and destination.may_have_objects
-            if not plan.is_closed:
-                plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
-            if not (self.is_dry or plan.is_closed):
-                yield from set_up(plan, self.say)
-                for note in notes_on_index(plan):
-                    self.say(note)
+            yield from self._prepare_class(destination)
         is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
         if is_derived and destination.may_have_objects and destination.spellings is None:
-            spellings = KeySpellings(destination, self.say)
-            yield from spellings.learn(self._connection)
-            other = spellings.unseen_uuid()
-            if self._is_prompt or (other and not (yield from self._look_up.finds_in_bulk(destination, other))):
-                spellings.keep_seen()
-            destination.spellings = spellings
-            self._unchecked = spellings if spellings.sample else self._unchecked
+            yield from self._find_spellings(destination)
         destination.follow_plan()
+
+    def _prepare_class(self, destination: Destination) -> Flow[None]:
+        """Report the notes about the plan, and create the class and the properties that it needs, if allowed."""
+        plan = destination.plan
+        for note in notes_of(plan):
+            self.say(note)
+        plan.is_hidden = plan.definition is None and destination.may_have_objects
+        if not plan.is_closed:
+            plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
+        if not (self.is_dry or plan.is_closed):
+            yield from set_up(plan, self.say)
+            for note in notes_on_index(plan):
+                self.say(note)
+
+    def _find_spellings(self, destination: Destination) -> Flow[None]:
+        """Find out under which other uuids the class may have the rows, and set `destination.spellings`."""
+        spellings = KeySpellings(destination, self.say)
+        yield from spellings.learn(self._connection)
+        other = spellings.unseen_uuid()
+        # Without bulk lookups, each additional spelling would cost a request for each row.
+        if self._is_streamed_update:
+            spellings.keep_seen()
+        elif other:
+            finds_in_bulk = yield from self._look_up.finds_in_bulk(destination, other)
+            if not finds_in_bulk:
+                spellings.keep_seen()
+        destination.spellings = spellings
+        if spellings.sample:
+            self._unchecked_spellings = spellings
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
         """Return the destination for rows from a file of failed objects. `shard` is the class and tenant they name.
@@ -399,11 +425,11 @@ class RowImport:
         key = (request.class_name, request.tenant)
         if self.is_command:
             key = (class_name_of(shard[0]), shard[1] or request.tenant)
-        if key not in self._others:
+        if key not in self._other_destinations:
             own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
             plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False))
-            self._others[key] = Destination(plan, knows_class=False, may_have_objects=False)
-        return self._others[key]
+            self._other_destinations[key] = Destination(plan, knows_class=False, may_have_objects=False)
+        return self._other_destinations[key]
 
     def _read(self, destination: Destination, part: Part) -> None:
         """Convert the rows of a part to objects. Move them to `ready`, or buffer them if they need a lookup."""
@@ -419,14 +445,15 @@ class RowImport:
         if reader.uuids.keyless:
             self.tally.lack_keys([read.numbers[position] for position in reader.uuids.keyless])
             reader.uuids.keyless = []
-        needs_look_up = reader.uuids.older or self._existing or self._unchecked or self._twins.may_be_in(read)
+        needs_look_up = reader.uuids.older or self._existing or self._unchecked_spellings or self._twins.may_be_in(read)
         if needs_look_up or self._unresolved:
-            if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
+            # `RowGroups` has copied every row of the part, except possibly the last.
+            if self.source.is_stream or self.request.has_functions:
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
             self._unresolved.append((read, reader.uuids.older))
             reader.uuids.older = {}
         elif reader.uuids.has_key:
-            self._count(read)
+            self._make_ready(read)
         else:
             self.ready.append(read)
 
@@ -437,7 +464,8 @@ class RowImport:
 
     def _keys_of(self, read: ReadPart) -> list[str]:
         """Return the key that identifies each row's object when duplicates are counted."""
-        destination, keys = read.destination, list(map(_UUID_OF, read.entries))
+        destination = read.destination
+        keys = list(map(_UUID_OF, read.entries))
         if destination is self.main:
             return keys
         return [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
@@ -453,7 +481,7 @@ class RowImport:
                     if position in older:
                         older[position] = [repeat_uuid(each, count) for each in older[position]]
 
-    def _count(self, read: ReadPart) -> None:
+    def _make_ready(self, read: ReadPart) -> None:
         """Record the uuids of a part to count the rows that replace earlier rows, and move the part to `ready`."""
         destination = read.destination
         if not destination.renumbers:
@@ -463,7 +491,7 @@ class RowImport:
                 read.repeats = self._counter.add(keys)
         self.ready.append(read)
 
-    def final_tally(self) -> Tally:
+    def final_tally(self) -> ImportCounts:
         """Return the row counts, with `replaced` filled in. Call this after the last row."""
         self.tally.replaced = self._replaced.total()
         return self.tally
@@ -479,7 +507,7 @@ class RowImport:
         A failed row counts neither as replacing another row nor as being replaced.
         """
         self.tally.failed += len(objects)
-        if objects and not self.main.renumbers and (self.main.reader.uuids.has_key or self._others):
+        if objects and not self.main.renumbers and (self.main.reader.uuids.has_key or self._other_destinations):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
 
 

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 LINKED_ROWS = 2000
 """A round ends, and its cross-references are sent, once this many rows have cross-references."""
 
-_MOST_FAILURES = 1000
+_MAX_FAILURES = 1000
 _SPOOLED_BYTES = 2**24
 
 
@@ -58,15 +58,20 @@ class RowQueue:
     """
 
     def __init__(self, engine: Engine, rows: RowImport, on_failure: Callable[[FailedItem], None] | None) -> None:
-        self._engine, self._rows, self._on_failure = engine, rows, on_failure
+        self._engine = engine
+        self._rows = rows
+        self._on_failure = on_failure
         self.failed: list[FailedItem] = []
         self.accepted = 0
         """The number of rows that the server stored in finished rounds, including rows that were replaced later."""
         self._start_round()
 
     def _start_round(self) -> None:
-        self._size = self.linked = self._references = self._spooled_bytes = 0
-        self._linked_until = -1
+        self._size = 0
+        self.linked = 0  # the number of rows with cross-references in the spool
+        self._references = 0
+        self._spooled_bytes = 0
+        self._linked_until = -1  # the position of the last row whose cross-references were queued
         self._has_tenants = False
         self._lines = array("I")
         self._numbers: list[Sequence[int]] = []
@@ -76,7 +81,7 @@ class RowQueue:
     @property
     def is_full(self) -> bool:
         """Return True if the round should end, because it has many rows with cross-references or many failures."""
-        has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MOST_FAILURES
+        has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MAX_FAILURES
         return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
 
     @property
@@ -86,11 +91,15 @@ class RowQueue:
 
     def add(self, read: ReadPart) -> None:
         """Encode and queue the objects of a part. Rows that are invalid or can't be encoded count as failed."""
-        destination, part = read.destination, read.part
-        name, tenant, as_message = destination.class_name, destination.tenant, self._engine.as_message
+        destination = read.destination
+        part = read.part
+        name = destination.class_name
+        tenant = destination.tenant
+        as_message = self._engine.as_message
         if part.lines:
             self._lines.extend(part.lines)
-        numbers, last = read.numbers, self._numbers[-1] if self._numbers else None
+        numbers = read.numbers
+        last = self._numbers[-1] if self._numbers else None
         if isinstance(numbers, range) and isinstance(last, range) and last.stop == numbers.start:
             self._numbers[-1] = range(last.start, numbers.stop)  # so that memory grows only if rows are skipped
         else:
@@ -107,11 +116,11 @@ class RowQueue:
                 payload, plain = encode_object(own, name, uuid, vector, tenant, "properties", as_message=as_message)
             except (*ROW_ERRORS, InterruptedError) as error:
                 self._queue(name, tenant, encoded)
-                self._refuse(read, position, error)
+                self._fail_row(read, position, error)
                 continue
             if later:
                 is_repeated = bool(read.repeats and read.repeats[position])
-                self._keep(
+                self._save_links(
                     LinkedRow(self._size + len(encoded), (name, tenant, uuid), payload, links or []),
                     is_repeated=is_repeated,
                 )
@@ -134,13 +143,14 @@ class RowQueue:
 
     def _sent_later(self, destination: Destination) -> list[str]:
         """Return the reference properties to send after the objects, because their targets may be later rows."""
-        source, references = destination.plan.source, destination.reader.references
+        source = destination.plan.source
+        references = destination.reader.references
         if self._rows.is_command or source.classes:
             return list(references)
         own = (destination.plan.definition or {}).get("class")
         return [name for name, classes in references.items() if own in classes and not source.is_stream]
 
-    def _keep(self, row: LinkedRow, *, is_repeated: bool) -> None:
+    def _save_links(self, row: LinkedRow, *, is_repeated: bool) -> None:
         """Save a row's cross-references for the end of the round. `is_repeated` means an earlier row has its uuid."""
         if is_repeated and self.linked:
             self._latest[row.key] = row.position
@@ -150,7 +160,7 @@ class RowQueue:
             self._has_tenants |= row.key[1] is not None
             self.linked += 1
 
-    def _refuse(self, read: ReadPart, position: int, error: Exception) -> None:
+    def _fail_row(self, read: ReadPart, position: int, error: Exception) -> None:
         """Record a row as failed without sending it."""
         failed = refused_row(read, position, error, is_command=self._rows.is_command)
         self._engine.queue.add_failed(failed)
@@ -163,7 +173,7 @@ class RowQueue:
         spool = self._spool
         if spool is not None:
             spool.seek(0)
-            rows = (pickle.load(spool) for _ in range(self.linked))  # noqa: S301 - written by `_keep`
+            rows = (pickle.load(spool) for _ in range(self.linked))  # noqa: S301 - written by `_save_links`
             while some := list(islice(rows, 100)):
                 yield some
 
@@ -189,7 +199,8 @@ class RowQueue:
         Call this when all queued items have a result. A row fails if one of its cross-references failed.
         """
         queue = self._engine.queue
-        items, stored = queue.failed(), queue.snapshot().stored
+        items = queue.failed()
+        stored = queue.snapshot().stored
         queue.forget_finished()
         refused = [item for item in items if isinstance(item.payload, dict)]
         sent = {item.index: item for item in items if item.kind == "object" and isinstance(item.payload, bytes)}
@@ -201,12 +212,8 @@ class RowQueue:
                 failure = sent.get(row.position) or self._lost_references(row, by_source.get(row.key))
                 if failure:
                     self.accepted -= row.position not in sent
-                    sent[row.position] = replace(failure, kind="object", payload=_whole(row))
-        numbers = array("Q", chain.from_iterable(self._numbers if sent else ()))
-        placed = [
-            replace(item, index=numbers[position], line=self._lines[position] if self._lines else None)
-            for position, item in sorted(sent.items())
-        ]
+                    sent[row.position] = replace(failure, kind="object", payload=_with_references(row))
+        placed = self._with_source_positions(sent)
         self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
         if self._spool:
             self._spool.close()
@@ -216,6 +223,14 @@ class RowQueue:
         else:
             for item in placed:
                 self._on_failure(item)
+
+    def _with_source_positions(self, failures: dict[int, FailedItem]) -> list[FailedItem]:
+        """Return failures, given by their position in the round, with the index and the line of their source row."""
+        numbers = array("Q", chain.from_iterable(self._numbers if failures else ()))
+        return [
+            replace(item, index=numbers[position], line=self._lines[position] if self._lines else None)
+            for position, item in sorted(failures.items())
+        ]
 
     def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
         """Return a failure for a stored row whose cross-references failed or were never sent, or else None.
@@ -235,23 +250,28 @@ class RowQueue:
 
 def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: bool) -> FailedItem:
     """Return the `FailedItem` for a row that can't be sent. Its payload has the row as the source gave it."""
-    destination, part, uuid = read.destination, read.part, read.entries[position][1]
-    index, line = read.numbers[position], part.lines[position] if part.lines else None
+    destination = read.destination
+    part = read.part
+    uuid = read.entries[position][1]
+    index = read.numbers[position]
+    line = part.lines[position] if part.lines else None
     given = part.items[position] if part.items else destination.reader.readable(part.original_row(position))
     if not is_command:
         kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__
-        reason = f"objects[{index}] can't be sent: {kind}: {f'line {line}: ' if line else ''}{error}"
+        place = f"line {line}: " if line else ""
+        reason = f"objects[{index}] can't be sent: {kind}: {place}{error}"
     else:
         reason = str(error)
         if is_object(given):
             about: JsonObject = given[ABOUT] if is_object(given.get(ABOUT)) else {}
             assigned = {ASSIGNED_ID: uuid} if uuid and destination.renumbers else {}
             given = given | {ABOUT: about | assigned | {"error": reason}}
-    name, payload = destination.class_name, {"class": destination.class_name, "properties": given}
+    name = destination.class_name
+    payload = {"class": destination.class_name, "properties": given}
     return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
 
 
-def _whole(row: LinkedRow) -> JsonObject:
+def _with_references(row: LinkedRow) -> JsonObject:
     """Decode the object of a row, and put its cross-references back into its properties."""
     item = item_of(row.payload, "object")
     for name, class_name, uuid in row.links:

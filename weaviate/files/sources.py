@@ -264,4 +264,4 @@ def with_additional(row: JsonObject) -> JsonObject:
 
 
 def _is_filled(value: object) -> bool:
-    return len(value) > 0 if isinstance(value, Sized) else value is not None  # an array is neither true nor false
+    return len(value) > 0 if isinstance(value, Sized) else value is not None  # a numpy array has no truth value

@@ -29,7 +29,7 @@ LARGEST_PART = 2**29
 LARGEST_CELL = 2**24
 """The maximum size of a cell, in bytes. Excel itself allows 32,767 characters."""
 
-_MOST_ROWS = 2**24
+_MAX_ROWS = 2**24
 _SAMPLED_ROWS = 200
 _DAMAGED = (BadZipFile, zlib.error, EOFError, LookupError, ValueError, TypeError, SyntaxError)
 
@@ -63,7 +63,7 @@ def sheet_rows(path: str, name: str) -> Iterator[Line]:
         sheet.reset_dimensions()  # some programs write wrong ones
         rows = enumerate(sheet.iter_rows(values_only=True), 1)
         try:
-            for number, cells in islice(rows, _MOST_ROWS):
+            for number, cells in islice(rows, _MAX_ROWS):
                 if any(cell is not None for cell in cells):
                     yield from ((empty, []) for empty in range(last + 1, number))
                     yield number, [_text(cell) for cell in cells]
@@ -73,14 +73,14 @@ def sheet_rows(path: str, name: str) -> Iterator[Line]:
             reason = str(error) or "not enough memory"
             raise FileError(f"the sheet {name} can't be read after row {last}: {reason}") from None
     if has_more:
-        raise FileError(f"the sheet {name} has more than {_MOST_ROWS:,} rows")
+        raise FileError(f"the sheet {name} has more than {_MAX_ROWS:,} rows")
 
 
 def sheet_names(path: str) -> list[str]:
     """Return the names of a workbook's sheets. Raises `FileError` if the file is damaged or exceeds a size limit."""
     try:
         with ZipFile(path) as archive:
-            excess = next(_excesses(archive), None)
+            excess = next(_exceeded_limits(archive), None)
     except _DAMAGED as error:
         raise _no_workbook(path, error) from None
     if excess:
@@ -89,7 +89,7 @@ def sheet_names(path: str) -> list[str]:
         return [sheet.title for sheet in book.worksheets]
 
 
-def _excesses(archive: ZipFile) -> Iterator[str]:
+def _exceeded_limits(archive: ZipFile) -> Iterator[str]:
     """Yield a message for each size limit that a part of the workbook exceeds."""
     for part in archive.infolist():
         if part.file_size > LARGEST_CELL and part.filename.endswith((".xml", ".rels")):
@@ -133,7 +133,7 @@ def _text(cell: Any) -> str:
     if cell is None:
         return ""
     if not isinstance(cell, str):
-        return TypedCell(_notation(cell))
+        return TypedCell(_format_cell(cell))
     if "_x" not in cell:
         return cell
     text = EscapedCell(_ESCAPED.sub(lambda found: chr(int(found[1], 16)), cell))
@@ -141,7 +141,7 @@ def _text(cell: Any) -> str:
     return text
 
 
-def _notation(cell: Any) -> str:
+def _format_cell(cell: Any) -> str:
     """Format a number, date or boolean cell as a string."""
     if isinstance(cell, bool):
         return str(cell).lower()

@@ -40,21 +40,22 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
     if not filled:
         return None
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
-    width = max(_used(cells) for _, cells in filled if len(cells) == width)
+    width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
     for line, cells in filled:
-        number = sum(1 for cell in cells if cell.strip())
-        is_title = number == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
+        filled_cells = sum(1 for cell in cells if cell.strip())
+        is_title = filled_cells == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
         if is_given or (len(cells) >= width and not is_title):
             return Header(line, _names(cells, line, renamed), [above for above, _ in filled if above < line])
         if not is_title:
-            other, wide = next((line, cells) for line, cells in filled if _used(cells) >= width)
+            other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
             raise FileError(
                 f"line {line} has {len(cells)} cells and line {other} has {len(wide)}: is line {line} the header? "
                 "Give the number of lines before the header",
                 "skip_lines",
                 other - 1,
             )
-    return Header(filled[0][0], _names(filled[0][1], filled[0][0], renamed))
+    line, cells = filled[0]
+    return Header(line, _names(cells, line, renamed))
 
 
 def has_columns(header: Header, columns: Sequence[str]) -> bool:
@@ -67,7 +68,7 @@ def has_columns(header: Header, columns: Sequence[str]) -> bool:
     return len(header.names) > 1 and names.issuperset(map(name_key, columns))
 
 
-def _used(cells: Sequence[str]) -> int:
+def _used_width(cells: Sequence[str]) -> int:
     """Return the number of cells, not counting empty cells at the end."""
     return max((index for index, cell in enumerate(cells, 1) if cell.strip()), default=0)
 

@@ -39,8 +39,8 @@ if TYPE_CHECKING:
 _ROWS_AT_ONCE = 1000
 _SAMPLED_ROWS = 4
 _BUFFER_BYTES = 2**16
-_SIGNS_OF_TABLES = ("num_rows", "num_chunks", "to_frame", "iter_rows", "get_fragments")
-_ONLY_POLARS = re.compile("Object|Int128")
+_REPEATABLE_ATTRIBUTES = ("num_rows", "num_chunks", "to_frame", "iter_rows", "get_fragments")
+_POLARS_ONLY_TYPES = re.compile("Object|Int128")
 
 
 def open_table(objects: Any) -> Source | None:
@@ -60,7 +60,7 @@ def is_arrow(objects: Any) -> bool:
 def _fits_arrow(frame: Any) -> bool:
     """Return True if a polars dataframe can be read through pyarrow. That needs polars 1.3 or later."""
     has_arrow = find_spec("pyarrow") and find_spec("numpy") and hasattr(frame, "__arrow_c_stream__")
-    return bool(has_arrow) and not _ONLY_POLARS.search(str(frame.dtypes))
+    return bool(has_arrow) and not _POLARS_ONLY_TYPES.search(str(frame.dtypes))
 
 
 def _unique(names: Sequence[str]) -> list[str]:
@@ -109,7 +109,9 @@ class PandasSource(TableSource):
                 taken.add(property_name(name))
             elif name is not None and not self._repeats_column(level, name):
                 self.notes = [*self.notes, Note(f"the index {name!r} is left out. To keep it, give it another name")]
-        self.index, self.names, self.count = list(self._levels), [*self._levels, *columns], len(frame)
+        self.index = list(self._levels)
+        self.names = [*self._levels, *columns]
+        self.count = len(frame)
 
     def _repeats_column(self, level: int, name: Any) -> bool:
         """Return True if a level of the index has the same name and the same values as a column."""
@@ -191,7 +193,7 @@ class ArrowSource(TableSource):
     def __init__(self, table: Any) -> None:
         self._table = table
         self.had_nulls = hasattr(table.__class__, "iter_rows")
-        self._is_repeatable = any(hasattr(table.__class__, name) for name in _SIGNS_OF_TABLES)
+        self._is_repeatable = any(hasattr(table.__class__, name) for name in _REPEATABLE_ATTRIBUTES)
         self.is_cut = not self._is_repeatable
         self._rest: Iterator[Any] = (batch for batch in self._batches() if batch.num_rows)
         self._start = list(islice(self._rest, 1))
