@@ -1,7 +1,7 @@
 """Recorded runs: `scripts/bench --record` writes the tables of a benchmark to a JSON file, `--plot` draws them.
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
-also writes the ratios of the server benchmark into the tables of `docs/performance.md`, and the costs of workarounds
+also writes the figures of the server and hybrid benchmarks into `docs/performance.md`, and the costs of workarounds
 into `docs/guides/server-faults.md`.
 """
 
@@ -111,6 +111,15 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
     return re.sub(r"(<!-- recorded: costs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
+def with_page_times(page: str, run: dict[str, Any]) -> str:
+    """Return a page with the times of the hybrid benchmark, in the table after `<!-- hybrid pages -->`."""
+    cells: dict[str, list[str]] = {}
+    for work, _, wall, _, cpu, _ in run["tables"][0]["rows"]:
+        cells.setdefault(work, []).append(f"{float(wall):,.1f} / {float(cpu):,.1f}")
+    rows = "".join(f"| {work} | {' | '.join(times)} |\n" for work, times in cells.items())
+    return re.sub(r"(<!-- hybrid pages -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+
+
 def _starred(cost: str, answer: str) -> str:
     return cost if answer == "right" else f"{cost} \\*"
 
@@ -119,6 +128,8 @@ def main() -> None:
     """Draw all recorded runs, and write the figures of the documentation."""
     page, server = ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "results" / "server.json"
     page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
+    if (hybrid := ROOT / "benchmarks" / "results" / "hybrid.json").exists():
+        page.write_text(with_page_times(page.read_text("utf-8"), json.loads(hybrid.read_text())), "utf-8")
     page, repairs = ROOT / "docs" / "guides" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
     page.write_text(with_costs(page.read_text("utf-8"), json.loads(repairs.read_text())), "utf-8")
     for path in sorted(ROOT.glob("benchmarks/results/*.json")):

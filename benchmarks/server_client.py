@@ -15,16 +15,20 @@ import sys
 import time
 import warnings
 from contextlib import ExitStack
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from itertools import cycle
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable
+    from collections.abc import Awaitable, Callable, Iterable, Sequence
 
 DIMENSIONS, BATCH_SIZE, NOTES = 768, 1000, 5000
 FIELDS = ["title", "number"]
+DEPTHS = (100, 1000, 10_000)
+PAGE_SIZE = 20
+TICKET_DIMENSIONS = 128
+TICKET_FIELDS = ["title", "body"]
 
 
 class Works:
@@ -74,6 +78,16 @@ def main() -> None:
             print(*(1000 * seconds / int(count) for seconds in times), flush=True)
 
 
+def page_name(depth: int) -> str:
+    """Return the name of the work that reads a page of a hybrid search with this depth."""
+    return f"a page at depth {depth:,}"
+
+
+def _check_page(objects: Sequence[object]) -> None:
+    if len(objects) != PAGE_SIZE:
+        sys.exit(f"a page has {len(objects)} objects")
+
+
 def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]]:
     weaviate, url = import_module("weaviate"), f"http://127.0.0.1:{port}"
     api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
@@ -107,7 +121,13 @@ def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]
             for number in range(count):
                 batch.add_data_object({"number": number}, "Imported", vector=next(shared.vectors))
 
+    def last_page(depth: int) -> None:
+        vector = next(shared.vectors)[:TICKET_DIMENSIONS]
+        query = client.query.get("Ticket", TICKET_FIELDS).with_hybrid("printer", 0.5, vector, depth=depth)
+        _check_page(query.with_limit(PAGE_SIZE).with_offset(depth - PAGE_SIZE).do()["data"]["Get"]["Ticket"])
+
     return {
+        **{page_name(depth): partial(last_page, depth) for depth in DEPTHS},
         "10 rows": lambda: rows(10).with_offset(next(shared.offsets)).do(),
         "10 rows, filtered": lambda: filtered().do(),
         "10 rows near a vector": lambda: near().do(),
@@ -138,6 +158,7 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
     many = shared.connected(weaviate.use_async_with_custom(*address, skip_init_checks=True)).collections.use("Article")
     articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
     products, null_indexed = map(client.collections.use, ("Product", "NullIndexed"))
+    tickets = client.collections.use("Ticket")
     by_property = classes.query.Filter.by_property
 
     def rows(limit: int, **options: Any) -> Any:
@@ -156,7 +177,13 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
             made = [classes.data.DataObject({"number": number}, vector=next(shared.vectors)) for number in numbers]
             imported.data.insert_many(made)
 
+    def last_page(depth: int) -> None:
+        vector = next(shared.vectors)[:TICKET_DIMENSIONS]
+        found = tickets.query.hybrid("printer", alpha=0.5, vector=vector, limit=depth, return_properties=TICKET_FIELDS)
+        _check_page(found.objects[depth - PAGE_SIZE :])
+
     return {
+        **{page_name(depth): partial(last_page, depth) for depth in DEPTHS},
         "10 rows": lambda: rows(10, offset=next(shared.offsets)),
         "10 rows, filtered": lambda: rows(10, filters=by_property("number").greater_than(next(shared.numbers))),
         "10 rows near a vector": near,
