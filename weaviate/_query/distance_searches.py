@@ -20,7 +20,7 @@ from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.search.argument_types import check_query
-from weaviate.search.fields import Field, Selection, node_of, selected_fields
+from weaviate.search.fields import SelectedField, Selection, node_of, selected_fields
 from weaviate.search.generative import with_shared_settings
 from weaviate.search.thresholds import (
     FIRST_STEP,
@@ -43,26 +43,26 @@ if TYPE_CHECKING:
 # Rerank and generate by GraphQL for exactly the objects that a search has found: `module_calls`, for the other API.
 
 
-UUID = Field("id", "_uuid", {}, None)
-_SCORE = Field("score", "_score", {}, None)
+UUID = SelectedField("id", "_uuid", {}, None)
+_SCORE = SelectedField("score", "_score", {}, None)
 
 
-def selecting(field: Field, fields: Iterable[Field]) -> Field:
+def selecting(field: SelectedField, fields: Iterable[SelectedField]) -> SelectedField:
     """Return a field with another selection."""
     return replace(field, selection=Selection(tuple(fields)))
 
 
-def paid_fields(query: Field) -> list[Field]:
+def paid_fields(query: SelectedField) -> list[SelectedField]:
     """Return the fields of `_additional` for which a module calls a model."""
     return [item for field in _additional(query) for item in field.fields if item.name in PAID_FIELDS]
 
 
-def runs_for_candidates(query: Field, release: tuple[int, ...]) -> bool:
+def runs_for_candidates(query: SelectedField, release: tuple[int, ...]) -> bool:
     """Return True for a hybrid search whose modules would also run for its 100 candidates, as they do on 1.30."""
     return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES
 
 
-def _additional(query: Field) -> list[Field]:
+def _additional(query: SelectedField) -> list[SelectedField]:
     return [field for field in query.fields if field.name == "_additional"]
 
 
@@ -72,7 +72,7 @@ class LaterModules:
     A grouped task stays in the search: it is one call in any case, and needs the order.
     """
 
-    def __init__(self, query: Field) -> None:
+    def __init__(self, query: SelectedField) -> None:
         self._query = query
         (self._additional,) = _additional(query)
         first, self._later = [UUID], [UUID]
@@ -91,7 +91,7 @@ class LaterModules:
         self._inputs = [field for field in others if field.selection is None]  # "{ title }" reads only what is selected
 
     @staticmethod
-    def fits(query: Field) -> bool:
+    def fits(query: SelectedField) -> bool:
         """Return True if a query runs a module for each object, and can be divided."""
         is_for_each = any(item.name == "rerank" or "singleResult" in item.arguments for item in paid_fields(query))
         return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
@@ -100,7 +100,7 @@ class LaterModules:
         """Return False if rows are not those of `search`, as from a mock that has one answer for all queries."""
         return all(UUID.key in section(row, self._additional.key) for row in rows)
 
-    def query_for(self, rows: list[JsonObject]) -> Field:
+    def query_for(self, rows: list[JsonObject]) -> SelectedField:
         """Return the query that runs the modules for the rows of the search."""
         uuids = [row[self._additional.key][UUID.key] for row in rows]
         scope = {key: value for key, value in self._query.arguments.items() if key in {"consistencyLevel", "tenant"}}
@@ -139,7 +139,7 @@ _REASON = "a search within a distance, or its modules"
 _ON_ALL = frozenset({"autocut", "group", "groupBy"})
 """Arguments that work on all objects found. They need the number of objects within the distance as limit."""
 
-_ONLY_UUIDS = Selection((Field("_additional", "_additional", {}, Selection((UUID,))),))
+_ONLY_UUIDS = Selection((SelectedField("_additional", "_additional", {}, Selection((UUID,))),))
 
 
 class FailedRequestError(Exception):
@@ -149,7 +149,7 @@ class FailedRequestError(Exception):
         super().__init__()
         self.answer = answer
 
-    def added_to(self, answer: JsonObject, root: Field, field: Field) -> JsonObject:
+    def added_to(self, answer: JsonObject, root: SelectedField, field: SelectedField) -> JsonObject:
         """Return the answer of the whole document, with these errors and with null for the query that failed."""
         if not self.answer.get("data"):
             return self.answer
@@ -157,7 +157,7 @@ class FailedRequestError(Exception):
         return with_rows({**answer, "errors": errors}, root, field, None)
 
 
-def with_rows(answer: JsonObject, root: Field, field: Field, rows: _Rows) -> JsonObject:
+def with_rows(answer: JsonObject, root: SelectedField, field: SelectedField, rows: _Rows) -> JsonObject:
     """Return an answer that has these rows for the query of one class. The keys are sorted, as servers sort them."""
     by_class = dict(sorted({**section(answer["data"], root.key), field.key: rows}.items()))
     return {**answer, "data": dict(sorted({**answer["data"], root.key: by_class}.items()))}
@@ -189,7 +189,9 @@ def _may_take_several_requests(text: str) -> bool:
     return any(word in text and re.search(rf"{word}[\s,]*:", text) for word in ("certainty", "distance"))
 
 
-def _answer_whole(query: StagedQuery, roots: tuple[Field, ...], searches: list[_Search]) -> StageFlow[JsonObject]:
+def _answer_whole(
+    query: StagedQuery, roots: tuple[SelectedField, ...], searches: list[_Search]
+) -> StageFlow[JsonObject]:
     """Answer a document by GraphQL. Each further request is for one class, so that no other module runs again."""
     answer: JsonObject = {"data": {}}
     apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
@@ -205,7 +207,7 @@ def _answer_whole(query: StagedQuery, roots: tuple[Field, ...], searches: list[_
     return answer
 
 
-def without_queries(roots: Iterable[Field], keys: set[tuple[str, str]]) -> list[Field]:
+def without_queries(roots: Iterable[SelectedField], keys: set[tuple[str, str]]) -> list[SelectedField]:
     """Return the root fields of a document without some queries. `keys` has the root's key and the query's key."""
     kept = [(root, [field for field in root.fields if (root.key, field.key) not in keys]) for root in roots]
     return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
@@ -214,7 +216,7 @@ def without_queries(roots: Iterable[Field], keys: set[tuple[str, str]]) -> list[
 class _Search:
     """The query for one class. `is_apart` is True if sending it as it is would run a module in vain."""
 
-    def __init__(self, root: Field, field: Field, query: StagedQuery) -> None:
+    def __init__(self, root: SelectedField, field: SelectedField, query: StagedQuery) -> None:
         check_query(root.name, field)
         self.root = root
         self.field = field
@@ -260,7 +262,7 @@ class _Search:
             return (yield from self._all(search, first))
         return (yield from self._rows(search)) if first is None else first
 
-    def _all(self, field: Field, first: _Rows) -> StageFlow[list[JsonObject]]:
+    def _all(self, field: SelectedField, first: _Rows) -> StageFlow[list[JsonObject]]:
         """Return the rows up to the highest limit that the server accepts."""
         offset: int = field.arguments.get("offset") or 0
         rows, was_refused = first or [], False
@@ -281,7 +283,7 @@ class _Search:
         Warnings.results_cut_off(len(rows) + offset)
         return rows
 
-    def _rows(self, field: Field, **changes: int) -> StageFlow[list[JsonObject]]:
+    def _rows(self, field: SelectedField, **changes: int) -> StageFlow[list[JsonObject]]:
         root = selecting(self.root, [replace(field, arguments={**field.arguments, **changes})])
         answer = yield self._query.with_roots([node_of(root)], _REASON)
         if answer.get("errors"):

@@ -9,7 +9,7 @@ from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import argument_node, field_node, fields_of, selections
-from weaviate.search.fields import Field, Selection, document_of, selected_fields, value_node
+from weaviate.search.fields import SelectedField, Selection, document_of, selected_fields, value_node
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -29,7 +29,7 @@ def plain_roots(document: DocumentNode, written_text: str | None, operation_name
     """
     if written_text is None or (not operation_name and _is_plain(document, written_text)):
         return _roots(document)
-    whole = Field("", "", {}, selected_fields(document, {}, operation_name))
+    whole = SelectedField("", "", {}, selected_fields(document, {}, operation_name))
     return _roots(document_of(_without_fragments(whole, _LEVELS).fields))
 
 
@@ -46,7 +46,7 @@ def _has_only_fields(node: FieldNode | OperationDefinitionNode, levels: int) -> 
     )
 
 
-def _without_fragments(item: Field, levels: int) -> Field:
+def _without_fragments(item: SelectedField, levels: int) -> SelectedField:
     if item.selection is None or not levels:
         return item
     return replace(item, selection=Selection(tuple(_without_fragments(each, levels - 1) for each in item.fields)))

@@ -31,6 +31,10 @@ def written_names_and_dicts_are_checked(client: TypedClient) -> None:
     query.with_bm25("a", search_operator={"operator": "AND"})  # mistake
     query.with_hybrid("a", properties=["title", Article.body], bm25_search_operator={"operator": "Or"})
     query.with_hybrid("a", properties=["titel^2"])  # mistake
+    query.with_hybrid("a", max_vector_distance=0.4, depth=1000)
+    query.with_hybrid("a", depth="deep")  # mistake
+    client.query.aggregate(Article).with_hybrid("a", fusion_type="rankedFusion", depth=1000)
+    client.query.aggregate("Article").with_hybrid("a", fusion_type="rankedFusion", depth=1000)
     query.with_hybrid("a", bm25_search_operator={"operator": "OR"})  # mistake
     query.with_rerank("body").with_group_by(["wordCount"], 1, 1).with_argument("autocut", 1)
     query.with_rerank("content")  # mistake
