@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tests.search.calls import Count, Get, KeyWalk, OffsetWalk, Page
-from tests.search.drawn_classes import DATA_TYPES, NUMERIC
+from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
@@ -40,6 +40,10 @@ class Circumstances:
     def measured(self) -> set[str]:
         """Return the properties whose length the filter uses."""
         return {name_of(each) for each in conditions(self.call.where) if each["path"] != [name_of(each)]}
+
+    def measures_changed_text_without_words(self) -> bool:
+        names = [name for name in self.measured() if f"changed {name}" in self.facts]
+        return any(row.get(name) in WITHOUT_WORDS for name in names for row in self.contents.rows.values())
 
     def sorted_by(self) -> set[str]:
         return {name for name, _ in self.call.sort} if isinstance(self.call, Get) else set()
@@ -134,6 +138,11 @@ KNOWN_FAULTS = [
         "stale length or null state",
         "STALE_STATE: an update that keeps the tokens leaves both indexes as they were",
         lambda given, _: given.any_is("same tokens", given.measured() | given.names("IsNull")),
+    ),
+    KnownFault(
+        "stale length after an update to a text without words, on 1.24",
+        'STALE_STATE: that version also misses the new length of a text that was changed from "sea" to "?"',
+        lambda given, server: not server.since("1.30") and given.measures_changed_text_without_words(),
     ),
     KnownFault(
         "IsNull before 1.33",
