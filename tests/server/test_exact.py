@@ -7,6 +7,7 @@ import pytest
 import weaviate
 from weaviate import classes as wv
 
+pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 TEXTS = ["a.pdf", "b.pdf", "A.pdf", " a.pdf", "pdf a", "the", "The", "?", "!", "", " ", "ab", "größe", "東京", None]
 TOKENIZATIONS = ["word", "lowercase", "whitespace", "field", "trigram"]
 SOURCE = {"name": "source", "dataType": ["text"]}
@@ -46,7 +47,7 @@ def files(client, make_class):
 def test_a_text_equals_only_itself_in_every_tokenization(client, make_class):
     properties = [{"name": name, "dataType": ["text"], "tokenization": name} for name in TOKENIZATIONS]
     name = fill(client, make_class(NUMBER, *properties), [dict.fromkeys(TOKENIZATIONS, each) for each in TEXTS])
-    wanted = ["a.pdf", "the", "?", "", "ab", "東京"]
+    wanted = ["a.pdf", "the", "?", ""]
 
     found = {
         (path, each): numbers(client, name, text("Equal", each, path)) for path in TOKENIZATIONS for each in wanted

@@ -83,7 +83,9 @@ class MatchFinder:
         """Return the first matches of a range of uuids, at most `limit`. Pass the class if it was just read."""
         if (right := self._right) is None:
             self._definition = definition or (yield from self._read_class())
-            right = self._right = yield from self._right_filter()
+            right = yield from self._right_filter()
+            # A node that is starting fails the lookups and the page. The retry then gets the workarounds after all.
+            self._right = None if right.warning else right
         matches = yield from self._find(right.where or None, part, limit, read_objects)
         if right.warning:
             self._right = right._replace(warning="")

@@ -252,6 +252,16 @@ def test_a_filter(command: Command, library: Path, tmp_path: Path) -> None:
     assert len((tmp_path / "few.csv").read_text().splitlines()) == 4
 
 
+def test_a_filter_by_a_whole_text(command: Command, library: Path) -> None:
+    with weaviate.Client(path=library) as client:
+        client.batch.import_objects([{"title": "a.pdf"}, {"title": "b.pdf"}], "Article")
+    where = '{"path": ["title"], "operator": "Equal", "valueText": "a.pdf"}'
+
+    done = command("export", "--class", "Article", "--url", library, "--where", where, "--exact", "--out", "-")
+
+    assert done.err.startswith("exported 1 object in ")
+
+
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -263,6 +273,7 @@ def test_a_filter(command: Command, library: Path, tmp_path: Path) -> None:
         (["export", "--out", "a.jsonl", "--spreadsheet"], "--spreadsheet is for files in .csv"),
         (["export", "--out", "a.txt"], "a.txt must end in .parquet"),
         (["export", "--out", "a.csv", "--where", "title=Tides"], "--where is not JSON"),
+        (["export", "--out", "a.csv", "--exact"], "--exact is for the texts of a filter"),
     ],
 )
 def test_wrong_arguments(command: Command, library: Path, arguments: list[str], message: str) -> None:

@@ -26,7 +26,7 @@ from weaviate._query.conditions import (
 from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
-from weaviate.exceptions import WeaviateBaseError, WeaviateQueryError
+from weaviate.exceptions import QueryTypeError, QueryValueError
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
@@ -239,7 +239,7 @@ class OtherTexts(Workaround):
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
-    name = "texts that only have the same words"
+    name = "texts that are compared by words"
     fault = server_faults.OTHER_TEXTS
     kinds = frozenset({"Write"})
     triggers = OPERATORS
@@ -252,11 +252,10 @@ class OtherTexts(Workaround):
         for name in dict.fromkeys(owner_of(clause, request.class_name) for clause in compared_clauses(request.where)):
             classes[name] = yield from self.server.recent_class(name)
         try:
-            yield from self._check(request, ExactFilter(request.where, request.class_name, classes))
-        except WeaviateQueryError:
-            pass  # `exact=True` rejects this filter, so the warning would have no advice
-        except (LookUpError, WeaviateBaseError) as error:  # the write does not depend on this check
-            self.server.skipped[self.name] = str(error)
+            exact = ExactFilter(request.where, request.class_name, classes)
+        except (QueryTypeError, QueryValueError):  # `exact=True` rejects this filter, so the warning can't advise it
+            return (yield from rows_of(request))
+        yield from self._check(request, exact)
         return (yield from rows_of(request))
 
     def _check(self, request: ClassRequest, exact: ExactFilter) -> StageFlow[None]:

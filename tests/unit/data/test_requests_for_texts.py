@@ -1,0 +1,73 @@
+"""The requests of `iterate(properties=...)`, and those of the warning before a write by a text."""
+
+import warnings
+from uuid import UUID
+
+import httpx
+import pytest
+
+import weaviate
+from tests.unit.support import URL, client_by
+from weaviate.local import LocalTransport
+
+A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
+
+
+class Recorder(LocalTransport):
+    def __init__(self):
+        super().__init__()
+        self.exchanges = []
+
+    def send(self, request, deadline):
+        response = super().send(request, deadline)
+        self.exchanges.append((request, response))
+        return response
+
+
+def filled(tokenization, sources, **config):
+    recorder = Recorder()
+    client = weaviate.Client(URL, transport=recorder, additional_config=weaviate.Config(**config))
+    source = {"name": "source", "dataType": ["text"], "tokenization": tokenization}
+    client.schema.create_class({"class": "File", "properties": [source, {"name": "body", "dataType": ["text"]}]})
+    rows = [{"id": UUID(int=number), "source": each, "body": "unwanted"} for number, each in enumerate(sources)]
+    client.batch.import_objects(rows, "File")
+    recorder.exchanges.clear()
+    return client, recorder.exchanges
+
+
+@pytest.mark.parametrize("options", [{}, {"where": A_PDF, "exact": True}], ids=["all", "exact"])
+def test_only_the_chosen_properties_are_transferred(options):
+    client, exchanges = filled("word", ["a.pdf"] * 5, query_api="search")
+
+    found = list(client.data_object.iterate("File", properties=["source"], batch_size=2, **options))
+
+    assert [each["id"] for each in found] == [str(UUID(int=number)) for number in range(5)]
+    assert not any(b"unwanted" in response.content for _, response in exchanges)
+
+
+def test_deletions_by_a_field_read_only_the_class_and_only_once():
+    client, exchanges = filled("field", ["a.pdf", "b.pdf"])
+
+    for _ in range(2):
+        client.batch.delete_objects("File", A_PDF, dry_run=True)
+
+    assert [request.method for request, _ in exchanges] == ["GET", "DELETE", "DELETE"]
+
+
+def test_a_deletion_by_words_warns_once_and_deletes_as_in_v3():
+    client, _ = filled("word", ["a.pdf", "b.pdf", "c.pdf"])
+
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        answer = client.batch.delete_objects("File", A_PDF, all=True)
+
+    assert (len(caught), answer["results"]["successful"]) == (1, 3)
+
+
+@pytest.mark.parametrize("status", [200, 404, 500])
+def test_a_mock_that_knows_only_the_deletion_gets_no_warning(status):
+    def respond(request):
+        return httpx.Response(200, json={"results": {}}) if request.method == "DELETE" else httpx.Response(status)
+
+    client, _ = client_by(respond)
+
+    assert client.batch.delete_objects("File", A_PDF) == {"results": {}}
