@@ -171,13 +171,15 @@ def test_a_typed_object_with_chosen_properties_is_like_the_result_of_a_query(cli
         number = wv.Int("number")
         meta = wv.Object("meta", Meta)
 
-    (file,) = client.data_object.iterate(File, properties=[File.source, "meta"])
+    (iterated,) = client.data_object.iterate(File, properties=[File.source, "meta"])
+    ((exported,),) = client.data_object.export(File, properties=[File.source, "meta"])
 
-    assert (file.source, file.meta.source, file.meta.number) == (None, None, 7)
-    with pytest.raises(AttributeError, match="was not selected"):
-        _ = file.number
-    with pytest.raises(ValueError, match="has only what a query selected"):
-        client.data_object.replace(file)
+    for file in iterated, exported:
+        assert (file.source, file.meta.source, file.meta.number) == (None, None, 7)
+        with pytest.raises(AttributeError, match="was not selected"):
+            _ = file.number
+        with pytest.raises(ValueError, match="has only what a query selected"):
+            client.data_object.replace(file)
 
 
 def test_a_text_in_a_nested_object_is_rejected(client, make_class):

@@ -35,6 +35,8 @@ B = TypeVar("B", bound="BackgroundThreads[UuidRange | None] | BackgroundTasks[Uu
 class ObjectBatch(Generic[T]):
     """Objects of an export. Iterate over them, or convert them: all batches of an export have the same columns."""
 
+    _selected: Sequence[str] | None = None  # pickles of 0.5.0 and earlier lack it
+
     def __init__(
         self,
         class_name: ClassName,
@@ -43,8 +45,10 @@ class ObjectBatch(Generic[T]):
         *,
         arrays: bool = False,
         tenant: str | None = None,
+        selected: Sequence[str] | None = None,
     ) -> None:
         self._arrays = arrays
+        self._selected = selected
         self._class_name = class_name
         self._tenant = tenant
         self._objects = objects
@@ -54,7 +58,8 @@ class ObjectBatch(Generic[T]):
         return len(self._objects)
 
     def __iter__(self) -> Iterator[T]:
-        return iter(cast("list[T]", typed_page(self._class_name, self.to_dicts(), self._tenant)))
+        objects = typed_page(self._class_name, self.to_dicts(), self._tenant, selected=self._selected)
+        return iter(cast("list[T]", objects))
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} of {count_text(len(self))}>"
@@ -150,6 +155,7 @@ class BaseExport(Generic[T, B]):
             columns,
             arrays=self._reader.returns_arrays,
             tenant=self._reader.tenant,
+            selected=self._reader.selected,
         )
 
     def _show_progress(self, total: int | None) -> None:

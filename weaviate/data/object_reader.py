@@ -116,6 +116,11 @@ class ObjectReader:
         self._level = consistency_level
         self._rest = UuidRange()
 
+    @property
+    def selected(self) -> Sequence[str] | None:
+        """The names of the properties that are read, or None if all properties are read."""
+        return self._properties
+
     def include_vectors(self) -> None:
         """Read all vectors, unless some were chosen or reading has begun."""
         if self.columns is None:
