@@ -1,6 +1,7 @@
-"""Hints for server errors that don't name their fix.
+"""Advice for server errors whose messages don't say how to fix the problem.
 
-The advice is in the texts of exceptions and in the log. Answers and response bodies keep the server's words.
+The advice is added to exception messages and to the log. Query results and response bodies keep the server's original
+text.
 """
 
 from __future__ import annotations
@@ -93,17 +94,17 @@ _ADVICE = (
         r"Add \1 to the server's ENABLE_MODULES, or leave it out of the class",
     ),
 )
-"""Patterns of messages, in the words of real servers and of local mode, and their advice. The first match counts."""
+"""Pairs of a pattern and its advice. The patterns match errors of servers and of local mode. The first match wins."""
 
 
 def with_regeneration(message: str) -> str:
-    """Return the error for a name that the generated tables lack, followed by how to get newer ones."""
+    """Append advice on regenerating the API package to an error about a name that the generated tables lack."""
     advice = "If a newer server has it, run `weaviate-codegen all` and pass the package as Client(url, api=...)"
     return f"{message}{'' if message.endswith('?') else '.'} {advice}"
 
 
 def with_advice(message: str) -> str:
-    """Return a message, followed by what to do if that is known."""
+    """Return an error message with advice appended, or unchanged if there is no advice for it."""
     for pattern, advice in _ADVICE:
         if found := re.search(pattern, message):
             return f"{message}{'' if message.endswith(('.', '?')) else '.'} {found.expand(advice)}"

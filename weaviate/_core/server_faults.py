@@ -1,8 +1,8 @@
-"""The known faults of the server, with the versions that have them.
+"""The known server bugs, each with the versions that have it.
 
-The client repairs requests by this list, or warns (`_query/stages.py`). Local mode does not copy the faults, and warns
-if one applies to a request and its data. `tests/server/test_known_faults.py` asks each server if it still has them, and
-`docs/guides/server-faults.md` lists them for users.
+The client uses this list to apply workarounds or to warn (see `_query/stages.py`). Local mode does not reproduce the
+bugs, but warns if a bug would affect a request and its data. `tests/server/test_known_faults.py` checks which bugs each
+server still has, and `docs/guides/server-faults.md` lists the bugs for users.
 """
 
 from __future__ import annotations
@@ -21,11 +21,14 @@ Release: TypeAlias = tuple[int, ...]
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A fault of the server. `text` follows the word "Weaviate" in a warning.
+    """A server bug, and the versions that have it.
 
-    `first` has the releases that brought the fault, and `fixed` those that fixed it. A change reaches each minor
-    version with a patch of its own, so both list one release for each minor version, the oldest first. All minor
-    versions after the last one have the change too.
+    `text` describes the bug. It is a format string that follows the word "Weaviate" in a warning.
+
+    `first` lists the releases that introduced the bug, and `fixed` lists the releases that fixed it. Changes are
+    backported, so each list has one release for each minor version, the oldest first. All minor versions after the last
+    entry have the change too. For example, `fixed=((1, 38, 10), (1, 39, 1))` means that 1.38.9 and 1.39.0 have the bug,
+    and that 1.38.10, 1.39.1 and 1.40.0 don't. An empty `first` means that the bug has always existed.
     """
 
     text: str
@@ -33,7 +36,7 @@ class Fault:
     fixed: tuple[Release, ...] = ()
 
     def is_in(self, release: Release) -> bool:
-        """Return True if a server of this version has the fault. An unknown version counts as new."""
+        """Return True if a server of this version has the bug. An unknown version, `()`, counts as the newest."""
         if not release:
             return not self.fixed
         has_begun = not self.first or _has_change(release, self.first)
@@ -41,15 +44,16 @@ class Fault:
         return has_begun and not is_fixed
 
     def about(self, *values: object) -> str:
-        """Return the text with the values for its placeholders."""
+        """Return the description of the bug, with `values` filled into its placeholders."""
         return self.text.format(*values)
 
     def warn(self, *values: object) -> None:
-        """Warn of an answer that the client can't repair."""
+        """Emit a `UserWarning` that describes the bug, with `values` filled into its placeholders."""
         warn_caller(f"Weaviate {self.about(*values)}", UserWarning)
 
 
 def _has_change(release: Release, patches: tuple[Release, ...]) -> bool:
+    """Return True if a release includes a change. `patches` has the first release with it in each minor version."""
     first_patch = next((patch for patch in patches if patch[:2] == release[:2]), patches[-1])
     return release >= first_patch
 
@@ -58,16 +62,16 @@ _WITHOUT_OLD_VERSIONS = ((1, 34, 18), (1, 35, 13), (1, 36, 3))
 """https://github.com/weaviate/weaviate/pull/10655"""
 
 GEO_MATCHES = 800
-"""The most objects that a geo filter finds in one shard."""
+"""The maximum number of objects that a geo filter finds in one shard."""
 
 HYBRID_RESULTS = 100
-"""The default of QUERY_HYBRID_MAXIMUM_RESULTS: the results that a hybrid search takes from each of its two searches."""
+"""The default of QUERY_HYBRID_MAXIMUM_RESULTS: how many keyword and how many vector results a hybrid search uses."""
 
 DEFAULT_GROUPS = 100
-"""The most groups that an aggregate without a limit returns from one shard."""
+"""The maximum number of groups that an aggregate without a limit returns from one shard."""
 
 DEFAULT_OCCURRENCES = 5
-"""The most values that `topOccurrences` without a limit returns from one shard."""
+"""The maximum number of values that `topOccurrences` without a limit returns from one shard."""
 
 # Filters and sorts
 
@@ -138,7 +142,8 @@ OLD_VERSIONS = Fault(
 )
 GEO_FILTER = Fault(
     "finds nothing with a geo filter on '{}' in an aggregate or a batch delete. Search first, and use the ids.",
-    # The branch of 1.39 has the fix too. No release of it was seen, and without the fix Not would delete everything.
+    # The 1.39 branch has the fix too, but no 1.39 release with it was tested. So all of 1.39 counts as affected:
+    # without the fix, a delete with a negated geo filter would delete everything.
     fixed=((1, 38, 10), (1, 40)),
 )
 GEO_COUNT = Fault(
@@ -263,22 +268,27 @@ TARGET_WITHOUT_TENANTS = Fault(
 )
 
 
-# Warn about dates that servers compare wrongly. They index a date as nanoseconds in 64 bits, which overflow.
+# Warnings about "far" dates. The server indexes a date as 64-bit nanoseconds, so dates before 1677-09-22 or after
+# 2262-04-10 overflow and compare wrongly.
 
 
 DATE_KEYS = frozenset({"valueDate", "valueString", "valueText"})
-"""The keys of a filter that may have a date. Search messages have one field for all of them."""
+"""The keys of a filter whose value may be a date. Search messages use a single field for all of these keys."""
 
 _FAR_YEAR = r"(?:0\d|1[0-6]|2[2-9]|[3-9]\d)\d\d-\d\d-\d\dT"
 _FAR_DATE = re.compile(rf"{_FAR_YEAR}[\d:.]+(Z|[+-][\d:]+)")
 _IN_JSON = re.compile(f'"{_FAR_YEAR}'.encode())
 _HYPHEN = ord("-")
 _FIRST, _LAST = "1677-09-22", "2262-04-10"
-"""The first and the last whole day that fit."""
+"""The first and the last whole day that fit into 64-bit nanoseconds."""
 
 
 def warn_of_far_dates(value: Any, place: str) -> None:
-    """Warn about far dates in a JSON value. The text has no date, so that Python shows it once for a whole import."""
+    """Warn about each date in a JSON value that is too early or too late for the server's index.
+
+    `place` names the value in the warning. The warning omits the date itself, so that Python deduplicates the warnings
+    of a whole import.
+    """
     if isinstance(value, str):
         if _FAR_DATE.fullmatch(value) and not _FIRST <= value[:10] <= _LAST:
             Warnings.date_out_of_range(place, f"before {_FIRST}" if value < _FIRST else f"after {_LAST}")
@@ -291,11 +301,17 @@ def warn_of_far_dates(value: Any, place: str) -> None:
 
 
 def warn_of_far_properties(encoded: bytes) -> None:
-    """Warn about far dates in the properties of an object. Their JSON is read only if it may have one."""
+    """Warn about dates outside the range of the server's index, in the JSON-encoded properties of an object.
+
+    The JSON is parsed only if a quick scan finds a possible match.
+    """
     if _HYPHEN in encoded and _IN_JSON.search(encoded):  # the first test takes far less time
         warn_of_far_dates(orjson.loads(encoded), "properties")
 
 
 def may_have_far_date(query: str) -> bool:
-    """Return False if the text of a query surely has no far date. That saves parsing it."""
+    """Return True if a query text may contain a date outside the range of the server's index.
+
+    This quick check lets callers skip parsing the query.
+    """
     return re.search(f'"{_FAR_YEAR}', query) is not None

@@ -1,1 +1,1 @@
-"""The way from a built query to its answer: workarounds, and the choice of API. Start with `stages.py`."""
+"""The pipeline that answers a built query: it applies workarounds and chooses the API. Start with `stages.py`."""

@@ -1,4 +1,7 @@
-"""The stage that chooses the API for a query, by `Config(query_api=...)` and by what the server has."""
+"""The stage that sends a query over GraphQL or as search messages.
+
+The choice depends on `Config(query_api=...)`, on the query, and on the APIs that the server offers.
+"""
 
 from __future__ import annotations
 
@@ -40,9 +43,9 @@ _NO_MESSAGES = "the server accepts no search messages"
 
 
 def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
-    """Answer a query by search messages, or pass it on to the stages of GraphQL.
+    """Answer a query with search messages, or pass it on to the GraphQL stages.
 
-    With "auto", `FIRST_CHOICE` decides while the server has both APIs.
+    With `query_api="auto"`, `FIRST_CHOICE` decides as long as the server offers both APIs.
     """
     if query.context.connection.apis.choice == "search":
         return _only_by_messages(query, _NO_MESSAGES)
@@ -50,7 +53,7 @@ def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
 
 
 class _Choice:
-    """Asks one API for the answer to a query, and the other one if that fails and nothing was paid for yet."""
+    """Sends a query over the preferred API, and falls back to the other API unless a paid model may have run."""
 
     def __init__(self, query: StagedQuery) -> None:
         self._query = query
@@ -78,7 +81,7 @@ class _Choice:
         return (yield from self._by_graphql_unless_off())
 
     def _falls_back(self, translation: Translation | PreparedQuery, failure: Outcome) -> bool:
-        """Return True if GraphQL is worth a try after a message failed."""
+        """Return True if the query should be retried over GraphQL after a search message has failed."""
         if self._spending.has_paid or translation.needs_messages:
             return False
         if not isinstance(failure, WeaviateConnectionError):
@@ -86,11 +89,16 @@ class _Choice:
         if not failure.sent or not isinstance(failure, WeaviateTimeoutError):
             return failure.sent
         if failure.is_total and self._apis.needs_fallback(failure) and self._apis.has_graphql:
-            self._apis.saw_fallback_work(failure)  # no time is left to try it, so the next query begins with it
+            # No time is left to try GraphQL for this query, so the next query starts with GraphQL.
+            self._apis.saw_fallback_work(failure)
         return not failure.is_total and self._apis.needs_fallback(failure)
 
     def _answer_in_pause(self) -> StageFlow[JsonObject]:
-        """Answer by GraphQL while messages pause. Errors come from messages, as a new client would get them."""
+        """Answer a query over GraphQL while search messages are paused after a failure.
+
+        If GraphQL returns errors and the query prefers messages, try messages too. The user then sees the same error
+        text that a new client would get.
+        """
         answer = yield from self._by_graphql_unless_off()
         if answer.get("errors") and self._apis.has_graphql:
             translation = self._preferred_translation(only_if_needed=False)
@@ -105,13 +113,14 @@ class _Choice:
 
     def _by_paid_messages(self, translation: Translation) -> Flow[JsonObject]:
         if not self._apis.messages_arrive:
-            # A free message finds out, because a paid one that gets lost can't be sent by GraphQL.
+            # Test the connection with a free message first. If a paid message gets lost, it can't be retried over
+            # GraphQL.
             with suppress(RefusedCall):
                 yield from call("Search", translation.probe())
         return (yield from translation.answer(self._query.context.names, arrays=self._arrays))
 
     def _by_graphql_unless_off(self) -> StageFlow[JsonObject]:
-        """Answer by GraphQL, or by messages if it is off."""
+        """Answer a query over GraphQL, and fall back to search messages if the GraphQL API is disabled."""
         spending = self._query.spending = Spending()
         try:
             answer = yield from self._by_graphql()
@@ -136,7 +145,11 @@ class _Choice:
         return answer
 
     def _preferred_translation(self, *, only_if_needed: bool) -> Translation | PreparedQuery | None:
-        """Translate the query if messages are the first choice for it, or only if GraphQL can't answer it."""
+        """Return the query translated to search messages, or None if the query should be sent over GraphQL.
+
+        With `only_if_needed`, return a translation only if GraphQL can't answer the query. Otherwise also return a
+        translation if messages are the first choice for the query.
+        """
         apis, query = self._apis, self._query
         if only_if_needed and not (apis.allows_messages and self._may_need_messages()):
             return None
@@ -146,12 +159,13 @@ class _Choice:
                 document, None, query.operation_name, apis.message_tables
             )
         except INVALID_QUERY:
-            return None  # GraphQL may have an answer
+            # The GraphQL API may still be able to answer the query.
+            return None
         is_first_choice = not only_if_needed and (not apis.has_graphql or translation.is_best_by_messages)
         return translation if is_first_choice or translation.needs_messages else None
 
     def _may_need_messages(self) -> bool:
-        """Return False if the text of the query shows that GraphQL can answer it. That saves translating it."""
+        """Return False if the query text shows that GraphQL can answer the query, so it need not be translated."""
         if self._apis.message_tables.additions:
             return True
         return any(word in self._query.build() for word in ("boost", "mmr", "hybrid"))
@@ -163,7 +177,11 @@ def _only_by_messages(query: StagedQuery, reason: str) -> Flow[JsonObject]:
 
 
 def _unless_it_fails(first_choice: StageFlow[JsonObject], answer: JsonObject) -> StageFlow[JsonObject]:
-    """Ask the API that a new client would have asked, after errors from the other one. They word them differently."""
+    """Run the flow `first_choice` and return its answer. If the flow raises an API error, return `answer`.
+
+    `answer` has errors from the fallback API. The two APIs word their errors differently, and users should see the
+    wording of the preferred API.
+    """
     try:
         return (yield from first_choice)
     except (GraphQLOffError, MessagesUnavailableError, WeaviateBaseError):
@@ -186,10 +204,10 @@ def answer_by_messages(
     reason: str = f"the GraphQL API is off, and {_NO_MESSAGES}",
     arrays: bool = False,
 ) -> Flow[JsonObject]:
-    """Answer a query without the GraphQL API: `{"data": ..., "errors": [...]}`.
+    """Answer a query with search messages only, in the format of GraphQL: `{"data": ..., "errors": [...]}`.
 
-    Raises `GraphQLRequiredError` for a clause that needs GraphQL, and `UnexpectedStatusCodeException` with `reason` if
-    the server does not accept the messages.
+    Raises `GraphQLRequiredError` for a clause that needs GraphQL. Raises `UnexpectedStatusCodeException` if the server
+    does not accept the messages, with `reason` in its text if the message API was not reached.
     """
     try:
         document = query.ast()

@@ -1,4 +1,4 @@
-"""The query for one class, as workarounds read and change it, and the base class of workarounds."""
+"""`ClassRequest`, the query for one class that workarounds read and change, and the base class `Workaround`."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
-"""The root of a query. "Read" is the filter of an iteration or export, "Write" that of a delete or update."""
+"""The purpose of a request. "Get" and "Aggregate" are the root fields of a query.
+
+"Read" is the filter of an iteration or export. "Write" is the filter of a delete or update.
+"""
 
 ALL_KINDS: frozenset[Kind] = frozenset({"Aggregate", "Get", "Read", "Write"})
 
@@ -30,12 +33,16 @@ Rows: TypeAlias = "list[JsonObject]"
 WorkaroundFlow: TypeAlias = "Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows]"
 
 HIDDEN = "_workaround_"
-"""The start of the alias of a field that a workaround selects. The answer does not have these fields."""
+"""The alias prefix of fields that a workaround selects for itself. They are removed from the user's answer."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClassRequest:
-    """A query or a filter for one class. `given` is the field as the user wrote it."""
+    """An immutable query or filter for one class.
+
+    `given` is the class field as the user wrote it. `arguments` are the current arguments, which workarounds may have
+    changed. `hidden` are the fields that workarounds have added to the selection.
+    """
 
     kind: Kind
     given: FieldNode
@@ -44,11 +51,11 @@ class ClassRequest:
     reasons: tuple[str, ...] = ()
     """The names of the workarounds that have changed the request."""
     among: Sequence[str] | None = None
-    """The uuids of all objects that a "Write" can match, if they are known."""
+    """The uuids to which a "Write" is restricted, or None if it is not restricted to known objects."""
     is_provisional: bool = False
-    """True if the filter may match objects that are written after it was made, although the user's does not."""
+    """True if the rewritten filter may match objects that are written later and don't match the user's filter."""
     checks_texts: bool = False
-    """True if a "Write" should warn of matches whose texts differ from those of its filter."""
+    """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
 
     @property
     def class_name(self) -> str:
@@ -72,7 +79,7 @@ class ClassRequest:
 
     @property
     def limit(self) -> int | None:
-        """The size of the page. None leaves it to a setting of the server."""
+        """The page size, or None if the request has no positive limit and the server's default applies."""
         limit: int = self.arguments.get("limit") or 0
         return limit if limit > 0 else None
 
@@ -83,72 +90,80 @@ class ClassRequest:
 
     @property
     def is_page(self) -> bool:
-        """True if the rows are the objects from the offset to the limit, and not groups or a new ranking of them."""
+        """True if the request only filters, sorts and paginates. False if it searches or groups, for example."""
         return self.arguments.keys() <= {"consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
 
     @property
     def is_repeatable(self) -> bool:
-        """True for a page that can be asked for again without paying for a model."""
+        """True if the request is a plain page (`is_page`) and calls no paid model, so it is safe to send again."""
         return self.is_page and not calls_models(self.given)
 
     @property
     def count_keys(self) -> list[tuple[str, str]]:
-        """The keys of each `meta { count }` that an aggregate selects: the key of `meta`, and the key of `count`."""
+        """The response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
         metas = [each for each in fields_of(self.given) if each.name.value == "meta"]
         return [
             (key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"
         ]
 
     def key_of(self, name: str) -> str | None:
-        """Return the key under which rows have a property, None if it is not selected."""
+        """Return the key of a property in the result rows (its alias or name), or None if it is not selected."""
         return next((key_of(each) for each in (*fields_of(self.given), *self.hidden) if each.name.value == name), None)
 
     def changed(self, **arguments: Any) -> ClassRequest:
-        """Return the request with other arguments. Those that are None are left out."""
+        """Return a copy of the request with the given arguments set. The value None removes an argument.
+
+        If nothing changes, return the request itself.
+        """
         if all(value is self.arguments.get(name) for name, value in arguments.items()):
             return self
         kept = {name: value for name, value in (self.arguments | arguments).items() if value is not None}
         return replace(self, arguments=kept)
 
     def selecting(self, names: Iterable[str]) -> ClassRequest:
-        """Return a request that selects these properties too, as hidden fields."""
+        """Return a request that also selects the named properties. Missing ones are added as hidden fields."""
         added = [field_node(name, alias=HIDDEN + name) for name in dict.fromkeys(names) if not self.key_of(name)]
         return replace(self, hidden=(*self.hidden, *added)) if added else self
 
     def node(self) -> FieldNode:
-        """Return the request as a field of a query."""
+        """Return the GraphQL field to send for this request, with the changes of all workarounds."""
         if not self.reasons:
             return self.given
         return with_arguments(with_selections(self.given, [*selections(self.given), *self.hidden]), self.arguments)
 
 
 class Workaround(ABC):
-    """The remedy for one fault of the server. Its docstring has the symptom, the remedy, the cost and a link.
+    """The base class of workarounds for server bugs.
 
-    `run` yields the request that it wants answered, and gets the rows. The later workarounds may change it further.
-    If a look-up raises `LookUpError`, the request is sent without this workaround, and the user gets a warning.
+    The docstring of each subclass gives the symptom, the remedy, the cost and a link to the server's source.
+
+    `run` yields a `ClassRequest` and receives its rows. The later workarounds may change that request further. If a
+    lookup raises `LookUpError`, the request is sent without this workaround, and the user gets a warning.
     """
 
     name: ClassVar[str]
     """The subject of the workaround, for the log and for warnings."""
     fault: ClassVar[Fault | None]
-    """The fault, which has the affected versions. None for all versions."""
+    """The server bug, which lists the affected versions. None means that the workaround runs on all versions."""
     kinds: ClassVar[frozenset[Kind]]
     triggers: ClassVar[frozenset[str]]
-    """Arguments, keys of a search, operators, or `topOccurrences`. A query that has none of them is not even read."""
+    """The words that make the workaround relevant: arguments, keys of a search, operators, or `topOccurrences`.
+
+    A query that has no trigger of any workaround skips the workarounds, which keeps it fast.
+    """
     is_optional: ClassVar[bool] = True
-    """False if `repairs=False` does not turn it off, because it only warns or the server can't do without it."""
+    """True if `repairs=False` turns the workaround off. False for most warnings, and for required rewrites."""
 
     def __init__(self, server: LookUps) -> None:
         self.server = server
 
     @abstractmethod
     def applies(self, request: ClassRequest) -> bool:
-        """Return False if the request itself shows that the fault does not touch it."""
+        """Return True if the server bug may affect a request. This check sends nothing to the server."""
 
     @abstractmethod
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        """Return the right rows for a request."""
+        """Yield the requests that avoid the server bug, and return the correct rows for `request`."""
 
 
 def rows_of(request: ClassRequest) -> WorkaroundFlow:

@@ -1,4 +1,4 @@
-"""The stage that runs the workarounds for each class of a query, and sends the results as one document."""
+"""The stage that applies the workarounds to each class of a query, and sends the rewritten requests together."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 
 class _Active(NamedTuple):
-    """The workarounds for one kind of request on one version, and the words that trigger them."""
+    """The workarounds that are enabled for one kind of request and one server version, and all their triggers."""
 
     workarounds: tuple[type[Workaround], ...]
     triggers: frozenset[str]
@@ -54,13 +54,16 @@ def _active(workarounds: tuple[type[Workaround], ...], kind: str, release: Relea
 
 
 class ForEachClass:
-    """A stage that consists of workarounds. Each one gets the request that the one before it has yielded."""
+    """A stage that runs a chain of workarounds on each class of a query.
+
+    Each workaround receives the request that the previous workaround has yielded.
+    """
 
     def __init__(self, *workarounds: type[Workaround]) -> None:
         self.workarounds = workarounds
 
     def __call__(self, query: StagedQuery) -> StageFlow[JsonObject] | None:
-        """Return None for a query that no workaround is triggered by, after little work."""
+        """Return the flow that answers a query with workarounds, or None if the query triggers no workaround."""
         connection, text = query.context.connection, query.written_text
         if text is not None and not self._may_apply_to(text, connection):
             return None
@@ -77,11 +80,14 @@ class ForEachClass:
         return _answer(query, parts) if parts else None
 
     def applies_to_filter(self, kind: Kind, where: JsonObject, connection: BaseConnection) -> bool:
-        """Return False if no workaround is triggered by the filter of an iteration, export, delete or update."""
+        """Return True if the filter of an iteration, export, delete or update triggers a workaround."""
         return not self._active(kind, connection).triggers.isdisjoint(operators_in(where))
 
     def right_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[tuple[ClassRequest, str]]:
-        """Return a "Read" or "Write" as the workarounds change it, and a warning. The caller sends it."""
+        """Apply the workarounds to a "Read" or "Write" request, without sending the request itself.
+
+        Return the rewritten request, and a warning about skipped workarounds. The warning is "" if none was skipped.
+        """
         connection = query.context.connection
         part = _ClassPart(query, request, self._active(request.kind, connection).workarounds, request.kind)
         with closing(part.flow()) as flow:
@@ -95,22 +101,23 @@ class ForEachClass:
         return _active(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
 
     def _may_apply_to(self, text: str, connection: BaseConnection) -> bool:
-        """Return False if the text of a query has no trigger. That saves parsing it."""
+        """Return False if the query text has no trigger and no out-of-range date, so it need not be parsed."""
         kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
         has_trigger = any(word in text for kind in kinds for word in self._active(kind, connection).triggers)
         return has_trigger or may_have_far_date(text)
 
 
 def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
-    """Read the query for a class. Raises `QueryTypeError` for arguments of the wrong type."""
+    """Build the `ClassRequest` for a class field. Raises `QueryTypeError` for arguments of the wrong type."""
     arguments = {name: value for name, value in entries(node.arguments or (), {}).items() if value is not None}
     check_arguments(root.name.value, arguments)
-    check_arguments("Get", {"bm25": arguments.get("bm25")})  # aggregates have it only in this client
+    # `bm25` in an aggregate is an extension of this client, so it is checked by the rules for `Get`.
+    check_arguments("Get", {"bm25": arguments.get("bm25")})
     return ClassRequest(cast("Kind", root.name.value), node, arguments)
 
 
 def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
-    """Return True if the query for a class has one of some words. An offset counts only together with a filter."""
+    """Return True if a class field uses one of the `triggers`. An offset counts only together with a filter."""
     if "topOccurrences" in triggers and _selects_top_occurrences(node):
         return True
     if not node.arguments:
@@ -142,7 +149,7 @@ def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
 
 
 def _warn_of_far_dates(value: Any) -> None:
-    """Warn about the dates in the filters of some arguments."""
+    """Search query arguments recursively, and warn about filter dates that overflow the server's index."""
     for key, item in value.items() if is_object(value) else ():
         if key in DATE_KEYS:
             warn_of_far_dates(item, f"where.{key}")
@@ -152,7 +159,7 @@ def _warn_of_far_dates(value: Any) -> None:
 
 
 class _SkippedError(Exception):
-    """A look-up of a workaround has failed."""
+    """A workaround can't continue, because one of its lookups has failed."""
 
     def __init__(self, workaround: type[Workaround], problem: str) -> None:
         super().__init__(problem)
@@ -160,7 +167,7 @@ class _SkippedError(Exception):
 
 
 class _ClassPart:
-    """The request for one class of a document, with its workarounds."""
+    """The request for one class of a document, and the state of the workarounds that run on the request."""
 
     def __init__(
         self, query: StagedQuery, request: ClassRequest, workarounds: Sequence[type[Workaround]], root_key: str
@@ -174,9 +181,10 @@ class _ClassPart:
         self._last: tuple[ClassRequest, Rows] | None = None
 
     def flow(self) -> WorkaroundFlow:
-        """Run the workarounds, and yield the requests that the last one wants answered.
+        """Run the chain of workarounds. Yield each request that is ready to send, and return the final rows.
 
-        If a look-up fails, start again: with the current class if an older one was used, else without that workaround.
+        If a lookup fails, the chain starts again. It uses the current class definition if the cached definition was
+        stale. Otherwise it skips the workaround whose lookup failed.
         """
         self._last = None
         while True:
@@ -189,7 +197,7 @@ class _ClassPart:
                     self.server.skipped[error.workaround.name] = str(error)
 
     def warning(self) -> str:
-        """Return the warning for the workarounds that were left out, or "". It is given if the request works."""
+        """Return the warning about skipped workarounds, or "". The caller emits it only if the request succeeds."""
         if not (skipped := self.server.skipped):
             return ""
         cause = next(iter(skipped.values())).rstrip(".")
@@ -200,13 +208,17 @@ class _ClassPart:
         )
 
     def _run(self, workarounds: Sequence[type[Workaround]], request: ClassRequest) -> WorkaroundFlow:
+        """Return the flow of the first workaround that applies, or a flow that sends the request if none does."""
         for position, kind in enumerate(workarounds, 1):
             if (workaround := kind(self.server)).applies(request):
                 return self._run_one(workaround, request, workarounds[position:])
         return self._send(request)
 
     def _send(self, request: ClassRequest) -> WorkaroundFlow:
-        """Yield a request, unless it was answered just before a look-up failed."""
+        """Yield a request and return its rows. If it equals the previous request, reuse the previous rows.
+
+        This avoids a duplicate request when the chain starts again after a failed lookup.
+        """
         last = self._last
         if last is None or (last[0].arguments, last[0].hidden) != (request.arguments, request.hidden):
             last = self._last = request, (yield from rows_of(request))
@@ -215,6 +227,8 @@ class _ClassPart:
     def _run_one(
         self, workaround: Workaround, request: ClassRequest, later: Sequence[type[Workaround]]
     ) -> WorkaroundFlow:
+        """Run one workaround, and pass each request that it yields through the `later` workarounds."""
+
         def answer(step: FlowStep | StagedQuery | ClassRequest) -> Generator[Any, Any, Any]:
             if not isinstance(step, ClassRequest):
                 return (yield step)
@@ -232,7 +246,11 @@ class _ClassPart:
 
 
 def _until_request(flow: WorkaroundFlow, rows: Rows | None = None) -> StageFlow[ClassRequest | Rows]:
-    """Start a flow, or continue it with the rows that it waits for. Return its next request, or its result."""
+    """Advance a flow until it yields a `ClassRequest` or ends. Return that request, or the flow's final rows.
+
+    `rows` answers the request that the flow yielded last, and is None to start the flow. All other steps, such as
+    lookups, are passed on to the caller.
+    """
     try:
         step = flow.send(rows)
         while not isinstance(step, ClassRequest):
@@ -249,8 +267,9 @@ def _until_request(flow: WorkaroundFlow, rows: Rows | None = None) -> StageFlow[
 
 
 def _answer(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonObject]:
+    """Answer a query with workarounds. Retry once if a stale class definition or a guess may have caused errors."""
     answer = yield from _attempt(query, parts)
-    # A remembered class or a guess may have caused the errors. Without data, the server has not run the query.
+    # A paid query must not run twice. An answer without data shows that the server has not run the query.
     if answer.get("errors") and not (answer.get("data") and query.is_paid()):
         is_worth_repeating = False
         for part in parts:
@@ -281,7 +300,7 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
 
 
 def _with_requests(query: StagedQuery, requests: Sequence[ClassRequest]) -> StagedQuery:
-    """Return the query with the changed requests in place of the given ones."""
+    """Return a query in which the rewritten requests replace the class fields that the user wrote."""
     changed = {id(request.given): request.node() for request in requests if request.reasons}
     if not changed:
         return query
@@ -293,7 +312,10 @@ def _with_requests(query: StagedQuery, requests: Sequence[ClassRequest]) -> Stag
 def _finish(
     query: StagedQuery, part: _ClassPart, flow: WorkaroundFlow, rows: Rows
 ) -> StageFlow[tuple[Rows | None, list[Any]]]:
-    """Answer the further requests of a class. Return its rows, or the errors without which they would be wrong."""
+    """Give the first rows to the workarounds of a class, and send their follow-up requests until they are done.
+
+    Return (the final rows without hidden fields, []), or (None, errors) if a follow-up request fails.
+    """
     root_key, key = part.path
     while isinstance(following := (yield from _until_request(flow, rows)), ClassRequest):
         alias = None if root_key == following.kind else root_key

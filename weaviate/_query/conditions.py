@@ -31,7 +31,7 @@ NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
 METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
 
 VALUE_KEYS = {"date": "valueDate", "int": "valueInt", "number": "valueNumber"}
-"""The data types that servers can sort by an index, with the key for their values in a filter."""
+"""The data types that the server can sort by an index, each with the key for its values in a filter."""
 
 _EXACT_BELOW = {"date": 2**63, "int": 2**53}
 _NEED_A_VALUE = RANGES | {"ContainsAll", "ContainsAny", "Equal", "Like"}
@@ -52,22 +52,22 @@ def condition(name: str, operator: str, **value: Any) -> JsonObject:
 
 
 def combined(operator: str, *operands: JsonObject) -> JsonObject:
-    """Return And, Or or Not of some filters."""
+    """Return a filter that joins `operands` with the operator And, Or or Not."""
     return {"operator": EnumName(operator), "operands": list(operands)}
 
 
 def narrowed(where: JsonObject | None, more: JsonObject) -> JsonObject:
-    """Return a filter for the matches of `more` among those of `where`, which may be None."""
+    """Return the filter `where And more`, or only `more` if `where` is None."""
     return more if where is None else combined("And", where, more)
 
 
 def no_object() -> JsonObject:
-    """Return a filter that matches nothing, at the cost of one look-up."""
+    """Return a filter that matches nothing. It costs the server one index lookup."""
     return condition("_id", "Equal", valueText="none")
 
 
 def every_object() -> JsonObject:
-    """Return a filter that matches all objects, and reads all their uuids for it."""
+    """Return a filter that matches all objects. The server reads every uuid of the class to evaluate it."""
     return condition("_id", "Like", valueText="*")
 
 
@@ -78,12 +78,19 @@ def by_uuids(uuids: Iterable[str]) -> JsonObject:
 
 
 def read_whole(where: JsonObject) -> JsonObject:
-    """Return the same filter with two operands. Servers read all its matches, not only the first ones."""
+    """Return an equivalent filter for which the server reads all matches.
+
+    The server stops reading a single range early (see `RangePage`). A second operand that matches nothing prevents
+    that.
+    """
     return combined("Or", where, no_object())
 
 
 def has_any_value(name: str, data_type: str) -> JsonObject:
-    """Return a filter for the objects that the index of a property has a value for. It does not work for texts."""
+    """Return a filter for the objects that have any value in the index of a property.
+
+    `data_type` must be boolean, date, int, number or uuid. Texts are not supported.
+    """
     if data_type == "boolean":
         return combined("Or", *(condition(name, "Equal", valueBoolean=value) for value in (False, True)))
     value = _SOME_VALUES[data_type]
@@ -96,14 +103,17 @@ def sort_key(name: str, order: str = "asc") -> JsonObject:
 
 
 def replaced(where: Any, replacements: Sequence[tuple[JsonObject, JsonObject]]) -> Any:
-    """Return a filter in which some conditions are replaced. Without replacements, it is the same object."""
+    """Return a copy of a filter with conditions replaced. `replacements` has pairs (old, new).
+
+    Conditions are compared by identity. Without replacements, return `where` itself.
+    """
     if replacements and is_object(where) and where.get("operands") is not None:
         return where | {"operands": [replaced(operand, replacements) for operand in listed(where["operands"])]}
     return next((new for old, new in replacements if old is where), where)
 
 
 def with_enum_names(where: JsonObject) -> JsonObject:
-    """Return a checked filter whose operators are printed as GraphQL needs them."""
+    """Return a copy of a validated filter whose operators are `EnumName`s, which print without quotes."""
     named = where | {"operator": EnumName(where["operator"])}
     if "operands" in where:
         named["operands"] = [with_enum_names(operand) for operand in where["operands"]]
@@ -114,20 +124,20 @@ def with_enum_names(where: JsonObject) -> JsonObject:
 
 
 def listed(value: Any) -> list[Any]:
-    """Return a value as a list. GraphQL takes a single value in place of one."""
+    """Return a value as a list: [] for None, and `[value]` for a single value, which GraphQL accepts as a list."""
     if value is None:
         return []
     return value if is_list(value) else [value]
 
 
 def property_of(clause: Any) -> str | None:
-    """Return the path of a condition or a sort key if it is one property, None for any other value."""
+    """Return the only element of the `path` of a condition or sort key. Return None if there is not exactly one."""
     path = listed(clause.get("path")) if is_object(clause) else []
     return path[0] if len(path) == 1 and isinstance(path[0], str) else None
 
 
 def is_name(path: str | None) -> bool:
-    """Return True if a path is the name of a property, which can be selected. A length or a nested path is not."""
+    """Return True if a path is a plain property name, and False for `len(title)`, a nested path or None."""
     return path is not None and path.isidentifier() and path.isascii()
 
 
@@ -137,12 +147,12 @@ def is_descending(key: JsonObject) -> bool:
 
 
 def conditions(where: Any) -> Iterator[JsonObject]:
-    """Yield the conditions of a filter, at any depth."""
+    """Yield the leaf conditions of a filter, at any depth."""
     return (clause for clause, _ in signed_conditions(where))
 
 
 def signed_conditions(where: Any, *, is_negated: bool = False) -> Iterator[tuple[JsonObject, bool]]:
-    """Yield each condition of a filter, and True if it stands below an odd number of Not."""
+    """Yield (condition, is_negated) for each leaf of a filter. It is negated below an odd number of Not."""
     if not is_object(where):
         return
     if where.get("operands") is None:
@@ -153,7 +163,7 @@ def signed_conditions(where: Any, *, is_negated: bool = False) -> Iterator[tuple
 
 
 def required_filters(where: JsonObject) -> Iterator[JsonObject]:
-    """Yield the parts of a filter that every match fulfills: those that are joined by And."""
+    """Yield the parts of a filter that every match must satisfy. For `a And (b Or c)`, yield `a` and `b Or c`."""
     operands = listed(where.get("operands"))
     if where.get("operator") == "And" or (where.get("operator") == "Or" and len(operands) == 1):
         for operand in filter(is_object, operands):
@@ -170,7 +180,10 @@ def operators_in(where: Any) -> set[str]:
 
 
 def lone_range(where: Any) -> JsonObject | None:
-    """Return the range or pattern that is all of a filter, None if there is none. Servers stop reading it early."""
+    """Return the condition of a filter that consists of a single range or Like condition, and otherwise None.
+
+    An And or Or with only one operand is unwrapped. The server stops reading such a filter early: see `RangePage`.
+    """
     while is_object(where) and str(where.get("operator")) in {"And", "Or"} and len(listed(where.get("operands"))) == 1:
         (where,) = listed(where["operands"])
     return where if property_of(where) and str(where.get("operator")) in {*RANGES, "Like"} else None
@@ -191,16 +204,19 @@ def needs_value(where: Any, name: str) -> bool:
 
 
 def order_value(value: Any, data_type: str) -> float | None:
-    """Return a number, or the nanoseconds of a date. None for a missing value, or one of another type."""
+    """Return the number by which a value sorts: the number itself, or the nanoseconds of a date.
+
+    Return None if the value is missing or does not fit `data_type`.
+    """
     if data_type == "date":
         return date_nanoseconds(value)
     return value if type(value) in {float, int} else None
 
 
 def comparable(value: Any, data_type: str) -> float | None:
-    """`order_value` for a value that the server's index has exactly. None for others.
+    """Return the `order_value` of a value if the server's index stores the value exactly, and otherwise None.
 
-    The index has dates as nanoseconds in 64 bits, which overflow. Integers are stored as floats, which round.
+    The index stores dates as 64-bit nanoseconds, which can overflow. It stores integers as floats, which round.
     """
     number = order_value(value, data_type)
     return number if number is not None and abs(number) < _EXACT_BELOW.get(data_type, inf) else None

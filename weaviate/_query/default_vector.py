@@ -1,8 +1,9 @@
-"""`_additional { vector }` of a class whose only vector is named `default`.
+"""The workaround for `_additional { vector }` in a class whose only vector is named `default`.
 
-Symptom: servers return that vector only under `vectors`, so v3 code gets an empty one.
-Remedy: select `vectors { default }` too, and move it to `vector`.
-Cost: none for other classes. Only an answer without vectors makes the client read the class, and ask again.
+Symptom: the server returns that vector only under `vectors`, so v3 code gets an empty `vector`.
+Remedy: also select `vectors { default }`, and move its value to `vector`.
+Cost: usually none for other classes. If an answer lacks vectors, the client reads the class definition and may send the
+query again.
 """
 
 from __future__ import annotations
@@ -34,7 +35,10 @@ _ALIAS = "_default"
 
 
 def with_default_vectors(query: StagedQuery) -> StageFlow[JsonObject] | None:
-    """The stage that returns the vector `default` as `vector`, where a class has no other."""
+    """Fill `_additional { vector }` from the named vector `default`, for classes that have no other vector.
+
+    Return None if the query selects no vector.
+    """
     if query.written_text is not None and not _SELECTS_VECTOR.search(query.written_text):
         return None
     try:
@@ -50,7 +54,10 @@ def with_default_vectors(query: StagedQuery) -> StageFlow[JsonObject] | None:
 
 
 class _VectorQuery:
-    """A query that selects vectors. `places` has the class and the keys of each."""
+    """A query that selects `_additional { vector }` at least once.
+
+    `places` has a pair for each selected vector: the class name, and the path of keys to the vector in the response.
+    """
 
     def __init__(self, query: StagedQuery, places: list[tuple[str, KeyPath]]) -> None:
         self._query = query
@@ -59,10 +66,11 @@ class _VectorQuery:
         self._is_paid = query.is_paid()
 
     def answer(self) -> StageFlow[JsonObject]:
+        """Send the query, and send it again if the assumption about which classes use `default` was wrong."""
         known: set[str] = set()
         for name in dict.fromkeys(name for name, _ in self._places):
             recalled = self._catalog.recall(name)
-            # A query that costs money can't be sent twice.
+            # A query that calls a paid model can't be sent twice, so the class definition is needed first.
             definition = (yield from self._catalog.recent_class(name)) if self._is_paid else recalled.value
             known |= {name} if has_only_default_vector(definition) else set()
         answer = yield from self._ask(known)
@@ -70,7 +78,8 @@ class _VectorQuery:
         found = known - unsure
         for name in sorted(unsure):
             definition = yield from self._catalog.recent_class(name, fresh=True)
-            # A user may be allowed to read objects, but not their class. Then the query shows what it has.
+            # A user may be allowed to read objects, but not the class definition. Then try the opposite of the first
+            # attempt.
             is_default = has_only_default_vector(definition) if definition else name not in known
             found |= {name} if is_default else set()
         if found == known or (self._is_paid and not answer.get("errors")):
@@ -79,7 +88,7 @@ class _VectorQuery:
         return answer if second.get("errors") and not answer.get("errors") else second
 
     def _ask(self, classes: Collection[str]) -> StageFlow[JsonObject]:
-        """Send the query, with the vector `default` for these classes."""
+        """Send the query, and fill `vector` from the named vector `default` for the given classes."""
         if not classes:
             return (yield from answer_to(self._query))
         roots = [
@@ -97,7 +106,10 @@ class _VectorQuery:
         return answer
 
     def _without_vectors(self, answer: JsonObject) -> set[str]:
-        """Return the classes of which an answer has objects, but no vector. A reference may lead to several."""
+        """Return the classes whose objects in an answer all lack a vector.
+
+        Behind a cross-reference, one missing vector is enough, because the targets may belong to several classes.
+        """
         found: set[str] = set()
         for name, (*keys, last) in self._places:
             vectors = (owner.get(last) for owner in objects_at(section(answer, "data"), keys))
@@ -112,7 +124,10 @@ def _vectors(node: FieldNode) -> list[FieldNode]:
 
 
 def _places(node: FieldNode | InlineFragmentNode, class_name: str, keys: KeyPath) -> Iterator[tuple[str, KeyPath]]:
-    """Yield the class and the keys of each vector that is selected below a node. Groups have no named vectors."""
+    """Yield the class name and the response path of each `_additional { vector }` below a node.
+
+    The hits of a group are skipped, because they have no named vectors.
+    """
     for each in selections(node):
         if isinstance(each, InlineFragmentNode):
             yield from _places(each, _class_of(each, class_name), keys)
@@ -123,7 +138,7 @@ def _places(node: FieldNode | InlineFragmentNode, class_name: str, keys: KeyPath
 
 
 def _with_default(node: SelectionNode, class_name: str, classes: Collection[str]) -> SelectionNode:
-    """Return a node that selects the vector `default` beside each `vector` of these classes."""
+    """Return a copy of a node that also selects `vectors { default }` wherever one of `classes` selects `vector`."""
     if isinstance(node, InlineFragmentNode):
         name = _class_of(node, class_name)
         return fragment_node(name, (_with_default(each, name, classes) for each in selections(node)))

@@ -1,10 +1,12 @@
-"""Searches with a distance or certainty by GraphQL: all objects within it, and modules for these alone.
+"""The workaround for GraphQL searches with a distance or certainty.
 
-Symptom: without a limit, the GraphQL API stops after 1,100 objects, and after 100 with some vector indexes. With a
-limit it goes on to the server's setting QUERY_MAXIMUM_RESULTS, but sorts, cuts, groups and runs modules before it
-applies the distance.
-Remedy: ask again with growing limits, and run the modules in a second query for the objects that were found.
-Cost: one more search from 100 results on.
+It returns all objects within the distance, and runs modules such as rerank and generate only for those objects.
+
+Symptom: without a limit, the GraphQL API stops after 1,100 objects, or after 100 with some vector indexes. With a
+limit, it continues up to the server's QUERY_MAXIMUM_RESULTS, but it sorts, applies autocut, groups and runs modules
+before it applies the distance.
+Remedy: repeat the search with growing limits, and run the modules in a second query for the objects that were found.
+Cost: one more search if there are 100 or more results.
 """
 
 from __future__ import annotations
@@ -40,7 +42,8 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-# Rerank and generate by GraphQL for exactly the objects that a search has found: `module_calls`, for the other API.
+# Run rerank and generate over GraphQL for exactly the objects that a search has found. `module_calls` does the same for
+# search messages.
 
 
 UUID = SelectedField("id", "_uuid", {}, None)
@@ -48,7 +51,7 @@ _SCORE = SelectedField("score", "_score", {}, None)
 
 
 def selecting(field: SelectedField, fields: Iterable[SelectedField]) -> SelectedField:
-    """Return a field with another selection."""
+    """Return a copy of `field` that selects `fields` instead of its own subfields."""
     return replace(field, selection=Selection(tuple(fields)))
 
 
@@ -58,7 +61,7 @@ def paid_fields(query: SelectedField) -> list[SelectedField]:
 
 
 def runs_for_candidates(query: SelectedField, release: tuple[int, ...]) -> bool:
-    """Return True for a hybrid search whose modules would also run for its 100 candidates, as they do on 1.30."""
+    """Return True for a hybrid search on an older server, such as 1.30, that runs modules for all 100 candidates."""
     return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES
 
 
@@ -67,9 +70,10 @@ def _additional(query: SelectedField) -> list[SelectedField]:
 
 
 class LaterModules:
-    """A query in two parts: `search` finds the objects, and `query_for` reranks and runs the single prompt for them.
+    """Splits a query in two, so that modules run only for the objects that the search returns.
 
-    A grouped task stays in the search: it is one call in any case, and needs the order.
+    The first query, `search`, finds the objects. The second query, from `query_for`, reranks them and runs the single
+    prompt. A grouped task stays in the first query, because it is always one call and needs the order of the search.
     """
 
     def __init__(self, query: SelectedField) -> None:
@@ -92,12 +96,12 @@ class LaterModules:
 
     @staticmethod
     def fits(query: SelectedField) -> bool:
-        """Return True if a query runs a module for each object, and can be divided."""
+        """Return True if a query reranks or has a single prompt, and can be split into a search and a module query."""
         is_for_each = any(item.name == "rerank" or "singleResult" in item.arguments for item in paid_fields(query))
         return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
 
     def has_uuids(self, rows: list[JsonObject]) -> bool:
-        """Return False if rows are not those of `search`, as from a mock that has one answer for all queries."""
+        """Return True if all rows have the uuid that `search` selects. A mock with a fixed answer may omit the uuid."""
         return all(UUID.key in section(row, self._additional.key) for row in rows)
 
     def query_for(self, rows: list[JsonObject]) -> SelectedField:
@@ -109,7 +113,10 @@ class LaterModules:
         return selecting(query, [*self._inputs, selecting(self._additional, self._later)])
 
     def joined(self, rows: list[JsonObject], results: list[JsonObject]) -> list[JsonObject]:
-        """Return the rows of the search with the results of the modules. Objects that were deleted are missing."""
+        """Merge the `results` of the module query into the `rows` of the search, in reranked order if there is one.
+
+        Objects that were deleted between the two queries are left out.
+        """
         key = self._additional.key
         # Servers put the result of a grouped task into the first row. After reranking, that may be another object.
         grouped = None if self._grouped is None else rows[0][key][self._grouped.key]
@@ -137,20 +144,23 @@ _Rows: TypeAlias = "list[JsonObject] | None"
 _REASON = "a search within a distance, or its modules"
 
 _ON_ALL = frozenset({"autocut", "group", "groupBy"})
-"""Arguments that work on all objects found. They need the number of objects within the distance as limit."""
+"""The arguments that work on the whole result. They need the number of objects within the distance as the limit."""
 
 _ONLY_UUIDS = Selection((SelectedField("_additional", "_additional", {}, Selection((UUID,))),))
 
 
 class FailedRequestError(Exception):
-    """One of the requests for the query of a class was answered with errors."""
+    """The server returned errors for one of the requests that answer the query for a class."""
 
     def __init__(self, answer: JsonObject) -> None:
         super().__init__()
         self.answer = answer
 
     def added_to(self, answer: JsonObject, root: SelectedField, field: SelectedField) -> JsonObject:
-        """Return the answer of the whole document, with these errors and with null for the query that failed."""
+        """Return `answer` with the errors of the failed request added, and with null as the rows of `field`.
+
+        If the failed request returned no data at all, return the answer of that request instead.
+        """
         if not self.answer.get("data"):
             return self.answer
         errors = [*(answer.get("errors") or ()), *self.answer["errors"]]
@@ -158,13 +168,16 @@ class FailedRequestError(Exception):
 
 
 def with_rows(answer: JsonObject, root: SelectedField, field: SelectedField, rows: _Rows) -> JsonObject:
-    """Return an answer that has these rows for the query of one class. The keys are sorted, as servers sort them."""
+    """Return a copy of `answer` with `rows` as the result of one class. Keys are sorted, as the server sorts them."""
     by_class = dict(sorted({**section(answer["data"], root.key), field.key: rows}.items()))
     return {**answer, "data": dict(sorted({**answer["data"], root.key: by_class}.items()))}
 
 
 def with_whole_distance(query: StagedQuery) -> StageFlow[JsonObject] | None:
-    """The stage that finds all objects within a distance by GraphQL, and runs modules only for the results."""
+    """Find all objects within a distance over GraphQL, and run modules only for the results.
+
+    Return None if the query has no search that needs this workaround.
+    """
     connection = query.context.connection
     # Local mode returns all objects within a distance at once.
     if connection.is_in_process or not _may_take_several_requests(query.build()):
@@ -183,7 +196,7 @@ def with_whole_distance(query: StagedQuery) -> StageFlow[JsonObject] | None:
 
 
 def _may_take_several_requests(text: str) -> bool:
-    """Return False if the text of a query shows that one request answers it. That saves parsing it."""
+    """Return False if the query text shows that one request is enough, so the query need not be parsed."""
     if "hybrid" in text and ("generate" in text or "rerank" in text):
         return True
     return any(word in text and re.search(rf"{word}[\s,]*:", text) for word in ("certainty", "distance"))
@@ -192,7 +205,10 @@ def _may_take_several_requests(text: str) -> bool:
 def _answer_whole(
     query: StagedQuery, roots: tuple[SelectedField, ...], searches: list[_Search]
 ) -> StageFlow[JsonObject]:
-    """Answer a document by GraphQL. Each further request is for one class, so that no other module runs again."""
+    """Answer a document that contains `searches`, over GraphQL.
+
+    Each follow-up request is for a single class, so that the modules of the other classes don't run again.
+    """
     answer: JsonObject = {"data": {}}
     apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
     if not apart:
@@ -208,13 +224,20 @@ def _answer_whole(
 
 
 def without_queries(roots: Iterable[SelectedField], keys: set[tuple[str, str]]) -> list[SelectedField]:
-    """Return the root fields of a document without some queries. `keys` has the root's key and the query's key."""
+    """Return the root fields without the class queries in `keys`, which are pairs (root key, class key).
+
+    A root field that has no class query left is dropped.
+    """
     kept = [(root, [field for field in root.fields if (root.key, field.key) not in keys]) for root in roots]
     return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
 
 
 class _Search:
-    """The query for one class. `is_apart` is True if sending it as it is would run a module in vain."""
+    """A search of one class that may need several requests.
+
+    `is_apart` is True if the search must be left out of the first request, because the query as written would waste
+    calls to a model.
+    """
 
     def __init__(self, root: SelectedField, field: SelectedField, query: StagedQuery) -> None:
         check_query(root.name, field)
@@ -234,7 +257,7 @@ class _Search:
         self.is_apart = self._later is not None or is_counted_first
 
     def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], StageFlow[_Rows]]) -> StageFlow[JsonObject]:
-        """Return an answer with the rows of this query after a step, or with the errors of a request that failed."""
+        """Run `step` on the rows of this search, and return `answer` with the new rows or with the step's errors."""
         rows = section(answer["data"], self.root.key).get(self.field.key)
         if not self.is_apart and (rows is None or not self._is_open):
             return answer
@@ -251,7 +274,7 @@ class _Search:
         return self._later.joined(rows, (yield from self._rows(self._later.query_for(rows))))
 
     def find(self, first: _Rows) -> StageFlow[list[JsonObject]]:
-        """Return the rows of the search. `first` are those of the query as it was written, if it was sent."""
+        """Return all rows of the search. `first` has the rows of the query as written, or None if it was not sent."""
         search = self._search
         if self._needs_count and (first != [] or self._offset):
             kept = {key: value for key, value in search.arguments.items() if key not in _ON_ALL | {"offset", "sort"}}
@@ -263,7 +286,10 @@ class _Search:
         return (yield from self._rows(search)) if first is None else first
 
     def _all(self, field: SelectedField, first: _Rows) -> StageFlow[list[JsonObject]]:
-        """Return the rows up to the highest limit that the server accepts."""
+        """Repeat a search with growing limits until it returns fewer rows than the limit, and return those rows.
+
+        If the rows fill the highest limit that the server accepts, warn that the results are cut off.
+        """
         offset: int = field.arguments.get("offset") or 0
         rows, was_refused = first or [], False
         total = FIRST_STEP_WITH_EMBEDDING + offset if first is None else max(MOST_RESULTS, len(rows) + offset + 1)

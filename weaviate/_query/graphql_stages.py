@@ -1,4 +1,4 @@
-"""The last stages of a query that GraphQL answers: two workarounds, and the request itself."""
+"""The last stages for a query that is sent over GraphQL: two workarounds, and the HTTP request."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class GraphQLOffError(Exception):
-    """The server answers no GraphQL request of this client."""
+    """The GraphQL API of the server is disabled, or this client is not allowed to use it."""
 
     def __init__(self, reason: str, response: Response) -> None:
         super().__init__(reason)
@@ -40,7 +40,10 @@ class GraphQLOffError(Exception):
 
 
 def post(query: StagedQuery) -> Flow[JsonObject]:
-    """The stage that sends a query to `/v1/graphql`. Raises `GraphQLOffError`."""
+    """Send a query to `/v1/graphql`, and return the decoded response. This is the last stage.
+
+    Raises `GraphQLOffError` if the response shows that this client can't use the GraphQL API.
+    """
     apis = query.context.connection.apis
     request = post_graphql(query, query.operation_name)
     response = yield from request if query.spending is None else query.spending.watch(request)
@@ -53,11 +56,12 @@ def post(query: StagedQuery) -> Flow[JsonObject]:
 
 
 def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
-    """The stage for filters on a class that is named by an alias.
+    """Retry a filtered query that failed because it names its class by an alias.
 
-    Symptom: GraphQL looks for the properties of the filter under the alias, and fails.
-    Remedy: ask the failed parts again by the names of their classes. The others are not repeated: they may cost money.
-    Cost: two more requests, only after that error.
+    Symptom: the GraphQL API looks up the properties of the filter under the alias, and returns an error.
+    Remedy: send the failed parts again with the real class names. The parts that succeeded are not sent again, because
+    they may call a paid model.
+    Cost: two more requests, and only after that error.
     """
     answer: JsonObject = yield query
     errors: list[Any] = answer["errors"] if is_list(answer.get("errors")) else []
@@ -75,6 +79,7 @@ def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
 
 
 def _unknown_class(error: object) -> str | None:
+    """Return the class name that a filter error reports as unknown, or None for any other error."""
     # The error of a filter has the path [root, class]. Errors of the whole query have the path null.
     if not is_object(error) or len(error.get("path") or ()) != 2:
         return None
@@ -82,7 +87,10 @@ def _unknown_class(error: object) -> str | None:
 
 
 class _FailedFields(Visitor):
-    """Gives the failed fields the names of their classes, and skips the others, so that fragments stay in use."""
+    """Rewrites a document so that only the failed class queries run, with real class names instead of aliases.
+
+    The other fields get `@skip`. Removing them could leave a fragment unused, which GraphQL rejects.
+    """
 
     def __init__(self, paths: Collection[tuple[str, ...]], classes: Mapping[str, str]) -> None:
         super().__init__()
@@ -113,10 +121,12 @@ class _FailedFields(Visitor):
 
 
 def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
-    """The stage that selects references before modules. It comes last, because earlier stages sort the fields.
+    """Reorder a selection so that cross-references come before module fields such as `generate`.
 
-    Symptom: GraphQL adds the properties that a module names to the selection, and only the first mention of a
-    reference counts. So the reference is null.
+    Earlier stages sort the fields, so this stage must run just before the request is sent.
+
+    Symptom: the GraphQL API adds the properties that a module uses to the selection, and only the first mention of a
+    cross-reference counts. So a cross-reference that is selected after the module is null.
     Remedy: select `_additional` last.
     Cost: none.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_fields.go#L728
@@ -135,7 +145,8 @@ def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
 
 class _ModulesLast(Visitor):
     def enter_argument(self, *_: object) -> object:
-        return SKIP  # it may have a long vector
+        # An argument may hold a long vector, which is slow to visit.
+        return SKIP
 
     def leave_selection_set(self, node: SelectionSetNode, *_: object) -> SelectionSetNode | None:
         from_module = dropwhile(lambda each: not is_module_call(each), node.selections)

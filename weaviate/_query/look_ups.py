@@ -1,6 +1,6 @@
-"""The questions that workarounds ask the server before or after a query: the class, a few rows, a count.
+"""The lookups that workarounds send before or after a query: the class definition, a few rows, or a count.
 
-Look-ups are free and have no effect. They are sent as they are written here, without workarounds.
+Lookups call no paid model and write nothing. They don't pass through the workarounds for a class.
 """
 
 from __future__ import annotations
@@ -32,27 +32,30 @@ if TYPE_CHECKING:
 UUID = "_additional{id}"
 
 FEW = 1000
-"""A server reads this number of objects in a few milliseconds."""
+"""The number of objects that a server reads in a few milliseconds."""
 
 _SLOW_FROM = 20_000
-"""The number of objects from which the user is told that a workaround reads them all."""
+"""The user gets a warning if a workaround makes the server read at least this number of objects."""
 
 _WITH_SUBFIELDS = frozenset({"geoCoordinates", "object", "object[]", "phoneNumber"})
 
 
 class LookUpError(Exception):
-    """A workaround can't learn what it needs. The message says why."""
+    """A lookup has failed, so a workaround lacks information that it needs. The message gives the cause."""
 
 
 class LookUps:
-    """Asks about the class of one request. The methods raise `LookUpError`, unless they say otherwise."""
+    """Sends lookups about the class and tenant of one request.
+
+    The methods raise `LookUpError` if a lookup fails, unless their docstring says otherwise.
+    """
 
     def __init__(self, query: StagedQuery, kind: str, class_name: str, tenant: Any) -> None:
         self.connection = query.context.connection
         self.reason = ""
-        """The name of the workaround that asks, for the log."""
+        """The name of the workaround that is running, for the log and for warnings."""
         self.skipped: dict[str, str] = {}
-        """The names of the workarounds that could not do their work, each with the cause."""
+        """The cause of the failure for each workaround that was skipped, by the name of the workaround."""
         self._query = query
         self._catalog = query.context.catalog
         self._class_name = class_name
@@ -65,13 +68,17 @@ class LookUps:
         self._may_guess = True
 
     def has(self, fault: Fault) -> bool:
-        """Return True if the version of the server has a fault."""
+        """Return True if the server's version has the given bug."""
         return fault.is_in(self.connection.apis.release)
 
     # The class
 
     def definition(self, *needed: str, fresh: bool = False) -> StageFlow[JsonObject]:
-        """Return the class. It may be a minute old, except if `fresh`, for a write, or if it seems outdated."""
+        """Return the class definition, which may come from the cache and be up to a minute old.
+
+        The cache is bypassed if `fresh` is set, if the request is a write, or if the cached definition seems stale, for
+        example because it lacks one of the `needed` properties.
+        """
         if self._definition is None and self._may_remember:
             known = self._catalog.recall(self._class_name)
             if known.is_current:
@@ -83,13 +90,16 @@ class LookUps:
         return self._definition
 
     def definition_if_known(self, *needed: str, fresh: bool = False) -> StageFlow[JsonObject]:
-        """`definition` for a workaround that can do without. It is empty if the look-up fails."""
+        """Return the class definition as `definition` does, but return {} if the lookup fails."""
         with suppress(LookUpError):
             return (yield from self.definition(*needed, fresh=fresh))
         return {}
 
     def recent_class(self, name: str) -> StageFlow[JsonObject]:
-        """Return any class for a warning, from the cache also for a write. It is empty if the lookup fails."""
+        """Return the definition of any class, or {} if the lookup fails.
+
+        The result is only used for warnings, so it may come from the cache even for a write.
+        """
         known = self._catalog.recall(name)
         if known.is_current:
             return cast("JsonObject", known.value)
@@ -100,17 +110,19 @@ class LookUps:
     def has_several_shards(self) -> StageFlow[bool]:
         """Return True if the class has several shards.
 
-        A workaround for several shards is right for one too, so only "several" is taken from memory. Nothing in an
-        answer would show that another program has replaced a class with one shard.
+        A cached "several" is trusted, because the workarounds for several shards are also correct for one shard. A
+        cached "one" is checked again: another program may have recreated the class with more shards, and no answer
+        would show that.
         """
         if has_several_shards((yield from self.definition())):
             return True
         return has_several_shards((yield from self.definition(fresh=True)))
 
     def selectable(self, names: Iterable[str]) -> StageFlow[list[str]]:
-        """Return the properties that can be selected without subfields. Raises nothing.
+        """Return the subset of `names` that a query can select without subfields. Never raises `LookUpError`.
 
-        At first this guesses that all can, which saves a request. The server refuses a wrong guess before it searches.
+        Until `reconsider` is called, this method guesses that all plain property names qualify, which saves a request.
+        If the guess is wrong, the server rejects the query before it searches.
         """
         names = [name for name in names if is_name(name) and name not in METADATA]
         if self._may_guess or not names:
@@ -121,7 +133,10 @@ class LookUps:
         return [name for name, kind in data_types.items() if kind[0].islower() and kind not in _WITH_SUBFIELDS]
 
     def read_class_again(self) -> StageFlow[bool]:
-        """Read the class if a remembered one was used. Return True if it has changed. Raises nothing."""
+        """Reload the class definition if a cached one was used, and return True if it has changed.
+
+        Never raises `LookUpError`.
+        """
         if not self._is_remembered:
             return False
         remembered = self._definition
@@ -129,13 +144,16 @@ class LookUps:
         return self._definition != remembered
 
     def reconsider(self) -> StageFlow[bool]:
-        """Stop guessing and remembering after an error. Return True if workarounds may now decide otherwise."""
+        """Stop guessing and reload a cached class definition, after a query has returned errors.
+
+        Return True if the workarounds may now build a different request, so that a retry is worthwhile.
+        """
         self._may_guess = False
         has_changed = yield from self.read_class_again()
         return has_changed or self._has_guessed
 
     def _seems_outdated(self, names: Iterable[str]) -> bool:
-        """Return True if the request does not fit the class: by the properties that it names, or by its tenant."""
+        """Return True if the cached definition lacks one of the named properties, or disagrees about multi-tenancy."""
         definition = self._definition if isinstance(self._definition, dict) else {}
         known = properties_by_name(definition)
         lacks_property = any(name not in known and name not in METADATA for name in names)
@@ -157,13 +175,16 @@ class LookUps:
     # Objects
 
     def rows(self, selection: str, **arguments: Any) -> StageFlow[list[JsonObject]]:
-        """Return the rows of a query for objects."""
+        """Send a `Get` query with a GraphQL selection and arguments, and return its rows."""
         return self._ask("Get", selection, arguments)
 
     def first_rows(
         self, selection: str, limit: int = MOST_RESULTS, **arguments: Any
     ) -> StageFlow[tuple[list[JsonObject], int]]:
-        """`rows` with a limit that the server's QUERY_MAXIMUM_RESULTS may lower. Also return the limit that worked."""
+        """Send a `Get` query, and return its rows and the limit that the server accepted.
+
+        If `limit` is above the server's QUERY_MAXIMUM_RESULTS, retry with a lower limit.
+        """
         while True:
             try:
                 return (yield from self.rows(selection, limit=limit, **arguments)), limit
@@ -173,7 +194,11 @@ class LookUps:
                 limit = lower
 
     def has_more_than(self, number: int, where: JsonObject, *, sort: JsonObject | None = None) -> StageFlow[bool]:
-        """Return True if a filter surely has more matches. It reads only that many, unless it has a sort key."""
+        """Return True if a filter has more than `number` matches.
+
+        Also return False if `number` is too high for the server's QUERY_MAXIMUM_RESULTS. Without `sort`, the server
+        stops reading after that number of matches.
+        """
         try:
             return bool((yield from self.rows(UUID, where=where, sort=sort and [sort], offset=number, limit=1)))
         except LookUpError as error:
@@ -182,23 +207,23 @@ class LookUps:
             return False
 
     def count(self, where: JsonObject | None = None, **arguments: Any) -> StageFlow[int]:
-        """Return the number of matches, with the expired ones. The server reads each match of a filter."""
+        """Return the number of matches of a filter, including expired objects. The server reads every match."""
         groups = yield from self._ask("Aggregate", "meta{count}", {"where": where, **arguments})
         return sum(section(group, "meta").get("count") or 0 for group in groups)
 
     def count_negated(self, where: JsonObject, subject: str | None) -> StageFlow[int]:
-        """`count` for a negated filter that usually matches nothing. The number may be too high.
+        """Count the matches of a negated filter that usually matches nothing. The result may be too high.
 
-        Counting many matches is slow, so a number above `FEW` is remembered under `subject`. The caller must then take
-        a way that is right for any number.
+        Counting many matches is slow, so a result above `FEW` is cached under the key `subject`, unless that is None. A
+        cached result may be stale, so above `FEW` the caller must use a method that is correct for any count.
         """
         key = "many", self._class_name, self._tenant, subject
         if subject is not None and self._may_remember and (known := self._catalog.recall(key)).is_current:
             return int(known.value)
         number = yield from self.count(where)
-        # After a restart, negated filters also count deleted objects, until a query without a sort has passed them.
-        # Such a query also discards an object that is being written at that moment, so it is sent only if the server
-        # has many others to pass first:
+        # After a restart, negated filters also count deleted objects, until an unsorted query has come across them. An
+        # unsorted query also discards an object that is being written at that moment. So it is sent only if the count
+        # is high, when the server has many other objects to read first:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L283
         if number > FEW:
             rows, limit = yield from self.first_rows(UUID, FEW, where=where)
@@ -208,7 +233,10 @@ class LookUps:
         return number
 
     def stays_empty(self, where: JsonObject, subject: str) -> StageFlow[bool]:
-        """Return True if a filter has no match. That is remembered, so no later write must be able to change it."""
+        """Return True if a filter has no match, including expired objects.
+
+        True is cached under the key `subject`, so use this method only for filters that no later write can make match.
+        """
         key = "empty", self._class_name, self._tenant, subject
         if self._may_remember and self._catalog.recall(key).is_current:
             return True
@@ -220,7 +248,10 @@ class LookUps:
         return True
 
     def all_rows(self, selection: str, where: JsonObject, number: int) -> StageFlow[list[JsonObject] | None]:
-        """Return all matches of a filter that has at most `number`. None if the server does not return that many."""
+        """Return all rows of a filter that is known to have at most `number` matches.
+
+        Return None if `number` is above the server's QUERY_MAXIMUM_RESULTS.
+        """
         # The sort avoids the side effect that `count_negated` describes.
         rows, limit = yield from self.first_rows(selection, number, where=where, sort=[sort_key("_id")])
         return rows if limit == number else None
@@ -234,7 +265,7 @@ class LookUps:
             if answer.get("errors"):
                 raise WeaviateGraphQLError(listed(answer["errors"]))
         except WeaviateBaseError as error:
-            # A job waits for a restart. It must not go on with the plain filter afterwards.
+            # A job retries after a transient error, such as a restart. It must not continue without the workaround.
             if _is_unreachable(error) or (self._is_job and may_pass(error)):
                 raise
             raise LookUpError(str(error)) from None
@@ -248,9 +279,10 @@ class LookUps:
     def warn_if_slow(
         self, remedy: str, where: JsonObject | None = None, *, number: int | None = None
     ) -> StageFlow[None]:
-        """Warn once for the class if the workaround makes the server read many objects: the matches of `where`.
+        """Warn if the running workaround makes the server read many objects, once for each class and workaround.
 
-        `number` saves counting them. Otherwise they are counted once a minute, until the warning is given.
+        `remedy` is the advice in the warning. `number` is the number of objects, if the caller knows it. Otherwise the
+        matches of `where` are counted, at most once a minute.
         """
         stored_name = self._definition["class"] if isinstance(self._definition, dict) else self._class_name
         warning = stored_name, self.reason
@@ -264,7 +296,8 @@ class LookUps:
             try:
                 number = yield from self.count(where)
             except LookUpError:
-                return  # the answer does not depend on it
+                # The count is only needed for the warning, so the query continues.
+                return
         if number >= _SLOW_FROM:
             self._catalog.warned.add(warning)
             Warnings.slow_workaround(self.reason, self._class_name, number, remedy)
@@ -276,5 +309,5 @@ def uuids_of(rows: Iterable[JsonObject]) -> list[str]:
 
 
 def _is_unreachable(error: WeaviateBaseError) -> bool:
-    """Return True if there is no connection, so that the plain request would fail too."""
+    """Return True if a request could not be sent at all. The user's own request would then fail too."""
     return isinstance(error, WeaviateConnectionError) and not error.sent

@@ -1,4 +1,7 @@
-"""The nodes of a query, for code that changes a part of it. Unlike `fields.py`, this keeps the order of the rest."""
+"""Helpers that read and change the graphql-core nodes of a query.
+
+Unlike `search/fields.py`, the helpers that change a node keep the order of its fields.
+"""
 
 from __future__ import annotations
 
@@ -19,13 +22,17 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _LEVELS = 3
-"""The operation, its roots and their classes have one type each, so a fragment there only lists more fields."""
+"""The top levels of a query: the operation, the root fields and the class fields.
+
+Each of these levels has a single type, so a fragment there can be replaced by its fields.
+"""
 
 
 def plain_roots(document: DocumentNode, written_text: str | None, operation_name: str | None) -> list[FieldNode]:
-    """Return the root fields of a query without variables, directives or named fragments.
+    """Return the root fields of a query, with its variables, directives and named fragments resolved.
 
-    Inline fragments remain only below the fields of a class. `written_text` is None if the client made the document.
+    Inline fragments remain only below the fields of a class. `written_text` is None if the client generated the
+    document, which then needs no normalizing.
     """
     if written_text is None or (not operation_name and _is_plain(document, written_text)):
         return _roots(document)
@@ -34,6 +41,7 @@ def plain_roots(document: DocumentNode, written_text: str | None, operation_name
 
 
 def _is_plain(document: DocumentNode, text: str) -> bool:
+    """Return True for a single query without variables, directives, or fragments in its top levels."""
     operation, *others = document.definitions
     if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
         return False
@@ -63,19 +71,19 @@ def calls_models(query: FieldNode) -> bool:
 
 
 def is_module_call(node: SelectionNode) -> bool:
-    """Return True for an `_additional` that has a field for which a module calls a model."""
+    """Return True if a node is `_additional` and selects a field that calls a model, such as `generate`."""
     is_additional = isinstance(node, FieldNode) and node.name.value == "_additional"
     return is_additional and any(each.name.value in PAID_FIELDS for each in fields_of(node))
 
 
 def with_selections(node: FieldNode, chosen: Iterable[SelectionNode]) -> FieldNode:
-    """Return a field that selects something else."""
+    """Return a copy of a field that selects `chosen` instead of its own subfields."""
     alias = None if node.alias is None else node.alias.value
     return field_node(node.name.value, [*chosen] or None, arguments=node.arguments or (), alias=alias)
 
 
 def with_arguments(node: FieldNode, arguments: JsonObject) -> FieldNode:
-    """Return a field with other arguments. Those that are None are left out."""
+    """Return a copy of a field with `arguments` instead of its own. Arguments that are None are left out."""
     nodes = [argument_node(name, value_node(value)) for name, value in arguments.items() if value is not None]
     alias = None if node.alias is None else node.alias.value
     return field_node(node.name.value, selections(node) or None, arguments=nodes, alias=alias)

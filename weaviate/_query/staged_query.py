@@ -1,7 +1,8 @@
-"""A query on its way through the stages, and the driver that runs them.
+"""`StagedQuery`, which wraps a query while it passes through the stages, and the functions that run the stages.
 
-A stage is a function that takes a `StagedQuery`. It returns None if it has nothing to do. Otherwise it returns a flow
-that may also yield queries: the later stages answer them.
+A stage is a function that takes a `StagedQuery`. It returns None if it has nothing to do. Otherwise it returns a flow:
+a generator that yields requests and receives their responses. The flow of a stage may also yield a query. The later
+stages then run that query, and the flow receives the answer:
 
     def with_retry(query: StagedQuery) -> StageFlow[JsonObject]:
         answer = yield query
@@ -43,7 +44,10 @@ StageFlow: TypeAlias = "Generator[FlowStep | StagedQuery, Any, T]"
 Stage: TypeAlias = "Callable[[StagedQuery], StageFlow[JsonObject] | None]"
 
 INVALID_QUERY = (GraphQLError, RecursionError, WeaviateQueryError)
-"""The errors of reading a query. A stage passes such a query on, and its answer has the error."""
+"""The exceptions that parsing an invalid query can raise.
+
+A stage that catches one passes the query on unchanged, so that the server or a later stage reports the error.
+"""
 
 _LOG = logging.getLogger("weaviate")
 
@@ -58,12 +62,12 @@ class QueryContext:
 
 
 class Spending:
-    """Watches the requests of one query. Once a paid one may have run, the query must not start again."""
+    """Tracks whether a query may already have called a paid model. If so, the query must not be sent again."""
 
     has_paid = False
 
     def watch(self, flow: Flow[T]) -> Flow[T]:
-        """Run a flow, and note if it calls a paid model."""
+        """Run a flow, and set `has_paid` if one of its requests may have called a paid model."""
         return intercept(flow, self._send)
 
     def _send(self, step: FlowStep) -> Flow[Response]:
@@ -81,7 +85,7 @@ class StagedQuery:
         self.operation_name = operation_name
         self.context = context
         self.written_text = source.build() if isinstance(source, (QueryDocument, QueryText)) else None
-        """The text of a query that the user wrote. None for a builder's, which has no variables or named fragments."""
+        """The query text, if the user wrote it. None for a builder's query, which has no variables or fragments."""
         self.spending: Spending | None = None
         self._source = source
         self._text = self.written_text
@@ -102,13 +106,16 @@ class StagedQuery:
         return self._text
 
     def roots(self) -> Sequence[FieldNode]:
-        """Return the fields `Get` and `Aggregate`, without variables or directives. Raises one of `INVALID_QUERY`."""
+        """Return the root fields, such as `Get` and `Aggregate`, with variables and directives resolved.
+
+        Raises one of `INVALID_QUERY`.
+        """
         if self._roots is None:
             self._roots = plain_roots(self.ast(), self.written_text, self.operation_name)
         return self._roots
 
     def classes(self) -> list[tuple[FieldNode, FieldNode]]:
-        """Return the query for each class, after its root. Raises one of `INVALID_QUERY`."""
+        """Return a pair (root field, class field) for each class in the query. Raises one of `INVALID_QUERY`."""
         if self._classes is None:
             self._classes = [(root, node) for root in self.roots() for node in fields_of(root)]
         return self._classes
@@ -120,7 +127,10 @@ class StagedQuery:
         return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
 
     def with_roots(self, roots: Sequence[FieldNode], reason: str) -> StagedQuery:
-        """Return the query that a workaround sends in place of this one, or beside it. `reason` is for the log."""
+        """Return a new query with the given root fields, for a workaround to send. `reason` is for the debug log.
+
+        The new query shares the context and the `spending` of this query.
+        """
         document = query_document(*roots)
         log_workaround(document, reason, self.context.connection)
         derived = StagedQuery(_PlainDocument(document), None, self.context)
@@ -128,7 +138,10 @@ class StagedQuery:
         return derived
 
     def with_document(self, document: DocumentNode, reason: str) -> StagedQuery:
-        """`with_roots` for a changed copy of the whole document, with its fragments and operations."""
+        """Return a new query for a changed copy of the whole document, including its fragments and operations.
+
+        `reason` is for the debug log. The new query shares the context and the `spending` of this query.
+        """
         log_workaround(document, reason, self.context.connection)
         derived = StagedQuery(QueryDocument(document), self.operation_name, self.context)
         derived.spending = self.spending
@@ -137,7 +150,7 @@ class StagedQuery:
 
 @dataclass(frozen=True, slots=True)
 class _PlainDocument:
-    """A document that the client has made. Like a builder's, it needs no normalizing."""
+    """A document that the client generated. It has no variables or named fragments, so it needs no normalizing."""
 
     document: DocumentNode
 
@@ -155,7 +168,10 @@ def answer_to(query: StagedQuery) -> StageFlow[JsonObject]:
 
 
 def run_stages(stages: Sequence[Stage], query: StagedQuery) -> Flow[JsonObject]:
-    """Return the answer of the first stage that has something to do. The last stage must answer every query."""
+    """Run a query through the first stage that applies to it, and return the answer.
+
+    The later stages answer the queries that this stage yields. The last stage must apply to every query.
+    """
     for position, stage in enumerate(stages, 1):
         if (flow := stage(query)) is not None:
             return answered_by(stages[position:], flow)
@@ -163,7 +179,7 @@ def run_stages(stages: Sequence[Stage], query: StagedQuery) -> Flow[JsonObject]:
 
 
 def answered_by(stages: Sequence[Stage], flow: StageFlow[T]) -> Flow[T]:
-    """Run a flow, and let some stages answer the queries that it yields."""
+    """Run a flow, and answer each query that it yields by running the query through `stages`."""
 
     def answer(step: FlowStep | StagedQuery) -> Flow[Any]:
         if isinstance(step, StagedQuery):
@@ -180,7 +196,7 @@ _WITHOUT_DATA = frozenset({"limit", "objectLimit", "offset", "operator", "path",
 
 
 def log_workaround(document: DocumentNode, reason: str, connection: BaseConnection) -> None:
-    """Log what a workaround sends, at level DEBUG."""
+    """Log the document that a workaround sends, at level DEBUG. Values are masked unless `trace_queries` is set."""
     if _LOG.isEnabledFor(logging.DEBUG):
         shown = document if connection.trace_queries else visit(document, _ValueMask())
         _LOG.debug("workaround for %s: %s", reason, print_short(shown))

@@ -1,4 +1,4 @@
-"""The stages between a built query and its answer, in their order, and `QueryApi`, which runs them."""
+"""The ordered list of stages that every query passes through, and `QueryApi`, which runs the stages."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FOR_EACH_CLASS = ForEachClass(
-    # These only warn, so they read the request as the user wrote it.
+    # These workarounds only warn. They come first, so that they see the request as the user wrote it.
     BoostThreshold,
     HybridAggregate,
     HybridCount,
@@ -55,7 +55,7 @@ FOR_EACH_CLASS = ForEachClass(
     CountByUuids,
     OldWords,
     OtherTexts,
-    # These decide which objects match.
+    # These workarounds decide which objects match.
     KeywordAggregate,
     SparedUuids,
     StaleNullState,
@@ -65,7 +65,7 @@ FOR_EACH_CLASS = ForEachClass(
     OldVersions,
     NegatedCount,
     OpenDistance,
-    # These decide which matches are on the page. The first two may add a sort, which the later ones then see.
+    # These workarounds decide which matches are on the page. The first two may add a sort that the later ones must see.
     RangePage,
     PageOfShards,
     TiesOfShards,
@@ -86,16 +86,16 @@ STAGES: tuple[Stage, ...] = (
 )
 
 STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (with_hybrid_depth, FOR_EACH_CLASS, choose_api, post)
-"""`FOR_EACH_CLASS` then runs only what is not optional."""
+"""The stages for `Config(repairs=False)`. `FOR_EACH_CLASS` then skips the workarounds that are optional."""
 
 
 class RightFilter(NamedTuple):
-    """The filter that matches on the server what the user's filter means.
+    """A user's filter after the workarounds for server bugs have rewritten it.
 
-    A filter that `is_provisional` may also match an object that is written later. A delete or update must find its
-    matches first, and then use `QueryApi.write_filter` with their uuids.
+    If `is_provisional` is True, `where` may wrongly match an object that is written later. A delete or update must then
+    list the matches first, and pass their uuids to `QueryApi.write_filter`.
 
-    `warning` says that a workaround was left out. The caller gives it once the server has accepted the filter.
+    `warning` is not empty if a workaround was skipped. The caller emits it after the server has accepted the filter.
     """
 
     where: JsonObject
@@ -104,7 +104,11 @@ class RightFilter(NamedTuple):
 
 
 class QueryApi:
-    """Sends the queries of one client through the stages. Jobs use it for their own queries and filters."""
+    """Runs the queries of one client through the stages.
+
+    Jobs such as iterations, exports, deletes and updates also use this class, to apply workarounds to their filters and
+    to count and find objects.
+    """
 
     _uuids_at_once = 1000
 
@@ -130,13 +134,14 @@ class QueryApi:
         return {"_connection": self._connection}
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
-        """Send a query and return the right answer: `{"data": ..., "errors": [...]}`."""
+        """Send a query through all stages, and return the GraphQL response: `{"data": ..., "errors": [...]}`."""
         return run_stages(self._stages, StagedQuery(query, operation_name, self._context))
 
-    # The filters of jobs. They are checked, and have the keys of GraphQL. The result is the same object if it is right.
+    # Filters for jobs. `where` must be validated, and have the keys of GraphQL. If no workaround changes the filter,
+    # the result holds the same dict.
 
     def read_filter(self, name: str, tenant: str | None, where: JsonObject) -> Flow[RightFilter]:
-        """Return the filter for an iteration or an export."""
+        """Apply the workarounds to the filter of an iteration or an export of the class `name`."""
         return self._right_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
 
     def write_filter(
@@ -148,9 +153,12 @@ class QueryApi:
         *,
         warns: bool = False,
     ) -> Flow[RightFilter]:
-        """Return the filter for a delete or an update. With `among`, it is for these objects, and not provisional.
+        """Apply the workarounds to the filter of a delete or an update of the class `name`.
 
-        `warns`: warn if the filter matches texts that differ from the given ones. One call does that only once.
+        `among` restricts the filter to the objects with these uuids. The result is then never provisional.
+
+        With `warns`, warn if the filter matches texts that differ from the texts in the filter. A job that calls this
+        method repeatedly sets `warns` only once.
         """
         if among is not None:
             where = combined("And", where, by_uuids(among))
@@ -160,16 +168,17 @@ class QueryApi:
     def _right_filter(self, request: ClassRequest) -> Flow[RightFilter]:
         if not FOR_EACH_CLASS.applies_to_filter(request.kind, request.where, self._connection):
             return RightFilter(request.where)
-        no_query = StagedQuery(QueryText(""), None, self._context)  # look-ups take their context from a query
+        # Lookups get the connection and the catalog from a query, so an empty query stands in.
+        no_query = StagedQuery(QueryText(""), None, self._context)
         flow = FOR_EACH_CLASS.right_filter(no_query, request.changed(where=with_enum_names(request.where)))
         right, warning = yield from answered_by(self._stages_after_workarounds, flow)
         return RightFilter(right.where if right.reasons else request.where, right.is_provisional, warning)
 
-    # The queries of jobs. They raise `WeaviateGraphQLError` if a query fails. With `as_written`, the caller knows that
-    # the filter is right.
+    # Queries for jobs. They raise `WeaviateGraphQLError` if a query fails. `as_written` skips the workarounds for the
+    # class, because the caller knows that the filter needs none.
 
     def count(self, name: str, tenant: str | None, where: Any, *, as_written: bool = False) -> Flow[int]:
-        """Return the number of matches, with the expired ones."""
+        """Return the number of objects that match a filter, including objects whose time to live has expired."""
         from weaviate.gql.aggregate import AggregateQuery
 
         query = AggregateQuery[Any](name, None).with_meta_count().with_where(where)
@@ -179,13 +188,20 @@ class QueryApi:
     def find(
         self, name: str, tenant: str | None, where: Any, limit: int, properties: Sequence[str] = ()
     ) -> Flow[dict[str, JsonObject]]:
-        """Return some matches of a right filter by their uuids, with some properties."""
+        """Return up to `limit` matches as a dict from uuid to row. Each row has the given `properties`.
+
+        The filter is sent unchanged, so the caller must have applied the workarounds to it.
+        """
         query = GetQuery[Any](name, list(properties) or None, None).with_additional("id")
         rows = yield from self._rows(query.with_where(where).with_limit(limit), tenant, as_written=True)
         return dict(zip(uuids_of(rows), rows, strict=True))
 
     def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, level: str = "") -> Flow[set[str]]:
-        """Return the uuids that one replica has. With a `level`, only those on which so many replicas agree."""
+        """Return the subset of `uuids` that exist in the class, according to one replica.
+
+        With a consistency `level`, return only the uuids of objects that the server reports as consistent at that
+        level.
+        """
         found: set[str] = set()
         while some := list(uuids[: self._uuids_at_once]):
             query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(some))

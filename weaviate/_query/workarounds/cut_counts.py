@@ -1,4 +1,4 @@
-"""Warnings for aggregates whose counts or groups the server has cut at a limit.
+"""Warnings for aggregates whose counts or groups the server has truncated at a limit.
 
 `OpenDistance` and `GeoFilter` warn about the limits of vector indexes and of geo filters.
 """
@@ -18,10 +18,10 @@ if TYPE_CHECKING:
 
 
 class HybridCount(Workaround):
-    """Warn of a hybrid aggregate without an object limit that may have reached the server's default limit.
+    """Warn if a hybrid aggregate without an object limit may have reached the server's default limit.
 
     Symptom: the server aggregates only the best 100 results of the keyword search and of the vector search.
-    Remedy: none without changing the request. The warning advises a depth, which `hybrid_depth.py` answers.
+    Remedy: none without changing the request. The warning recommends a depth, which `hybrid_depth.py` implements.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L61-L64
     """
 
@@ -100,9 +100,10 @@ class CountsOfShards(Workaround):
 
 
 def _top_occurrences(request: ClassRequest) -> list[tuple[str, str, int]]:
-    """Return the key of the property, the key of the field and the limit for each `topOccurrences` of an aggregate.
+    """Return (response key of the property, response key of the field, limit) for each `topOccurrences` field.
 
-    If a property has several of these fields, each gets the highest limit, because servers compute one list for all.
+    If a property has several of these fields, each gets the highest limit, because the server computes one list for all
+    of them.
     """
     places = [
         (parent, each)

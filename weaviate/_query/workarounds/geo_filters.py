@@ -1,4 +1,4 @@
-"""The workaround for geo filters in requests that work on all matches."""
+"""The workaround for geo filters in aggregates, deletes, updates, iterations and exports."""
 
 from __future__ import annotations
 
@@ -19,13 +19,14 @@ if TYPE_CHECKING:
 
 
 class GeoFilter(Workaround):
-    """Find the objects of an area for an aggregate, a delete, an update or an export.
+    """Find the correct objects for a geo filter in an aggregate, a delete, an update or an export.
 
-    Symptoms: up to 1.39, a geo filter matches nothing in aggregates and deletes, so Not of it matches everything. Later
-    versions count the objects that a batch has deleted. With `OLD_VERSIONS`, it matches the former place of an object.
-    In all versions, it finds only the 800 nearest objects of each shard.
-    Remedy: search the area first. Send the uuids in place of the area where the server needs that. Warn from 800
-    objects on, and refuse a write by Not that would reach an object inside the area.
+    Symptom: in 1.39 and earlier, a geo filter matches nothing in aggregates and deletes, so its negation matches
+    everything. Later versions count objects that a batch has deleted. With the bug `OLD_VERSIONS`, the filter matches
+    the former location of an object. In all versions, it finds only the 800 nearest objects of each shard.
+    Remedy: search the area first, and replace the geo condition by the uuids found if the server needs that. Warn if
+    there are 800 or more objects. Raise `QueryValueError` if a write with a negated geo filter would change an object
+    inside the area.
     Cost: one or two searches for each area.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L175
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/geo/geo.go#L154
@@ -75,7 +76,7 @@ class GeoFilter(Workaround):
         return where
 
     def _still_inside(self, area: JsonObject, uuids: list[str]) -> StageFlow[list[str]]:
-        """Return the found objects that are in the area now. An old version is returned with its old place."""
+        """Return the subset of `uuids` whose objects are in the area now. The geo index may match a former location."""
         if not uuids or not self.server.has(server_faults.OLD_VERSIONS):
             return uuids
         rows, _ = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=by_uuids(uuids))
@@ -83,17 +84,23 @@ class GeoFilter(Workaround):
         return sorted({*uuids_of(rows)} - {*elsewhere})
 
     def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
-        """Return True if the server would answer the area wrongly in this request."""
+        """Return True if the server would evaluate a geo condition wrongly, so uuids must replace the condition.
+
+        `found` is the number of objects that a search of the area has returned.
+        """
         if self.server.has(server_faults.GEO_FILTER):
             return True
         if request.kind != "Aggregate" or (yield from self.server.count(area)) == found:
             return False
-        return not expiry_filter((yield from self.server.definition()))  # a search hides what a count includes
+        # With a time to live, the numbers may differ without a bug: a search hides expired objects, and a count
+        # includes them.
+        return not expiry_filter((yield from self.server.definition()))
 
     def _refuse_matches_inside(self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool) -> StageFlow[None]:
-        """Raise if an object that the server takes to be outside the area is inside.
+        """Raise `QueryValueError` if the filter `outside` matches an object whose coordinates are inside `area`.
 
-        The search of the area does not tell if a shard was cut off, or if its index has lost objects.
+        Also raise if the search of the area `may_be_cut_off` and there are too many matches to check. The check is
+        needed because a search does not show whether a shard hit its limit, or whether its index has lost objects.
         """
         rows, limit = yield from self.server.first_rows(_place(area), where=outside, sort=[sort_key("_id")])
         is_unchecked = may_be_cut_off and len(rows) == limit
@@ -105,19 +112,22 @@ class GeoFilter(Workaround):
 
 
 def _areas(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-    """Return the geo conditions on the class itself, and if they are negated. Those behind a reference work."""
+    """Return (condition, is_negated) for each geo condition on the request's own class.
+
+    Geo conditions behind a cross-reference need no workaround.
+    """
     signed = signed_conditions(request.where)
     areas = [(each, is_negated) for each, is_negated in signed if each.get("operator") == "WithinGeoRange"]
     return [(area, is_negated) for area, is_negated in areas if is_name(property_of(area))]
 
 
 def _place(area: JsonObject) -> str:
-    """Return the selection for the coordinates that an area is about."""
+    """Return the GraphQL selection for the coordinates of the property that a geo condition filters by."""
     return f"{property_of(area)}{{latitude longitude}}"
 
 
 def _is_inside(row: JsonObject, area: JsonObject, *, roughly: bool = False) -> bool:
-    """Return True if an object is in an area. `roughly` allows for the server's distances, which have 32 bits."""
+    """Return True if the coordinates of a row are in an area. `roughly` adds a margin for 32-bit rounding."""
     place = row.get(property_of(area) or "")
     radius: float = area["valueGeoRange"]["distance"]["max"]
     furthest = radius * 1.001 + 5 if roughly else radius

@@ -1,4 +1,4 @@
-"""`aggregate(...).with_bm25(...)`: the words of a keyword search as a filter."""
+"""Implement `aggregate(...).with_bm25(...)` by turning the words of the keyword search into a filter."""
 
 from __future__ import annotations
 
@@ -24,9 +24,10 @@ if TYPE_CHECKING:
 class KeywordAggregate(Workaround):
     """Aggregate the objects that a keyword search finds.
 
-    Symptom: servers have no `bm25` in aggregates. So there is no plain request, and a failed look-up is an error.
+    Symptom: the server does not support `bm25` in aggregates. So the request can't be sent unchanged, and a failed
+    lookup raises an error.
     Remedy: turn the words of the search into a filter.
-    Cost: one request for the class, and one for the tokens of each tokenization.
+    Cost: one lookup of the class definition, and one request for the tokens of each tokenization.
     """
 
     name = "an aggregate by keywords"
@@ -53,7 +54,7 @@ class KeywordAggregate(Workaround):
 
 
 _FIRST_WITH_TOKENS = (1, 37)
-"""From this version on, servers tell the tokens of a text, and their filters drop stopwords only for `word`."""
+"""The first version that has a tokenize endpoint, and whose filters drop stopwords only for `word` tokenization."""
 
 
 def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[JsonObject]:
@@ -70,14 +71,14 @@ def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[i
         words[item["name"]] = by_analyzer[analyzer]
     if operator == "AndCross" and len(by_analyzer) > 1:
         raise QueryValueError(f"the operator AndCross needs one tokenization, but {', '.join(words)} have several")
-    # A search for only stopwords finds nothing, but servers refuse a filter for them.
+    # A search for only stopwords finds nothing, but the server rejects a filter that has only stopwords.
     if not any(words.values()):
         return no_object()
     if operator == "AndCross":
         (shared,) = by_analyzer.values()
         places = ([condition(name, "Equal", valueText=word) for name in words] for word in shared)
         return combined("And", *(combined("Or", *each) for each in places))
-    # With And, servers want all words within one property.
+    # With And, the server requires all words to be in the same property.
     contains = "ContainsAll" if operator == "And" else "ContainsAny"
     return combined("Or", *(condition(name, contains, valueText=each) for name, each in words.items() if each))
 
@@ -93,7 +94,10 @@ def _operator(given: JsonObject) -> str:
 
 
 def _searched(names: list[str], definition: JsonObject) -> list[JsonObject]:
-    """Return the properties that a search looks into. Weights change the order of its results, not their number."""
+    """Return the definitions of the properties that a keyword search covers: `names`, or all searchable texts.
+
+    A weight, as in `title^2`, is ignored, because it changes only the order of the results.
+    """
     searchable = {
         name: item
         for name, item in properties_by_name(definition).items()
@@ -110,7 +114,10 @@ def _searched(names: list[str], definition: JsonObject) -> list[JsonObject]:
 
 
 def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[list[str]]:
-    """Return the tokens that a search looks for in a property. It drops stopwords only for `word`."""
+    """Return the distinct tokens that a keyword search for `text` looks for in the property `item`.
+
+    Stopwords are dropped only if the tokenization is `word`.
+    """
     if release < _FIRST_WITH_TOKENS:
         return _own_words(text, item, definition)
     # The endpoint drops stopwords from "query" for every tokenization, unlike the search:
@@ -119,7 +126,8 @@ def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[i
     words: list[str] = list(
         filter(None, dict.fromkeys(tokens["query" if item["tokenization"] == "word" else "indexed"] or ()))
     )
-    if item["tokenization"] not in TOKENIZERS:  # a filter splits its values again, and dictionaries go by the context
+    # A filter tokenizes its values again, and a dictionary-based tokenizer may split a word differently out of context.
+    if item["tokenization"] not in TOKENIZERS:
         for word in words:
             if (parts := (yield from _tokens(word, item, definition))["indexed"]) != [word]:
                 raise QueryValueError(
@@ -138,7 +146,10 @@ def _tokens(text: str, item: JsonObject, definition: JsonObject) -> Flow[Any]:
 
 
 def _own_words(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
-    """Return `_words` for a server that does not tell them."""
+    """Tokenize a search text in the client, for a server that has no tokenize endpoint.
+
+    Raises `ServerTooOldError` if a filter on that server can't match what the search would find.
+    """
     needs = f"an aggregate by keywords in {item['name']} needs Weaviate 1.37 or newer"
     if item["tokenization"] not in TOKENIZERS:
         raise ServerTooOldError(f"{needs}: older servers don't tell the tokens of {item['tokenization']}")

@@ -1,7 +1,7 @@
 """Workarounds for NotEqual, ContainsNone and Not.
 
-Servers answer these by removing the matches from a list of all objects that a shard ever had. That list can have
-deleted objects, and the old versions of changed ones.
+The server evaluates these operators by subtracting the matches from a list of all objects that a shard ever had. That
+list can contain deleted objects, and the old versions of updated objects.
 """
 
 from __future__ import annotations
@@ -35,11 +35,12 @@ if TYPE_CHECKING:
 
 
 class OldVersions(Workaround):
-    """Keep the old versions of changed objects out of a negated filter, and out of a sorted geo filter.
+    """Exclude the old versions of updated objects from a negated filter, and from a sorted geo filter.
 
-    Symptom: the filter matches an old version, and the server returns or deletes the current one.
-    Remedy: also ask for `_id Like *`, which only current versions match. Searches don't need that.
-    Cost: the server reads all uuids. The client says so once for a large class.
+    Symptom: the filter matches an old version of an object, and the server returns or deletes the current version.
+    Remedy: add the condition `_id Like *`, which only current versions match. Keyword and vector searches don't need
+    this workaround.
+    Cost: the server reads all uuids. The client warns once if the class is large.
     https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/lsmkv/bucket.go#L638-L651
     """
 
@@ -60,9 +61,9 @@ class OldVersions(Workaround):
 
 
 class CountByUuids(Workaround):
-    """Warn of a count that `OldVersions` or `GeoFilter` repairs with a filter by uuids.
+    """Warn that a count may be too high when `OldVersions` or `GeoFilter` adds a filter on uuids.
 
-    Symptom: the index of uuids has a few old versions too, and a count does not look for the objects.
+    Symptom: the index of uuids also has a few old versions, and a count does not check that the objects exist.
     Remedy: none.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L366
     """
@@ -82,13 +83,13 @@ class CountByUuids(Workaround):
 
 
 class NegatedCount(Workaround):
-    """Keep deleted objects out of the count of a negated filter.
+    """Exclude deleted objects from the count of a negated filter.
 
-    Symptom: after a restart, `meta { count }` includes deleted objects and old versions. So does the count of the uuids
-    that another workaround has listed, if they were written in upper case: their index never drops those.
-    Remedy: send the plain request, and check that the server can list that many objects. If it can't, or if there are
-    too many to list, subtract the objects that don't match from the size of the class.
-    Cost: the check reads the matches again, and the subtraction reads the other objects.
+    Symptom: after a restart, `meta { count }` includes deleted objects and old versions. The same happens when another
+    workaround filters by uuids that were written in upper case, because the index never drops those uuids.
+    Remedy: send the request unchanged, and check that the server can list as many objects as it counted. If it can't,
+    or if there are too many to list, subtract the objects that don't match from the size of the class.
+    Cost: the check reads the matches again, and the subtraction reads the objects that don't match.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L366
     """
 
@@ -112,6 +113,7 @@ class NegatedCount(Workaround):
         return rows
 
     def _count_living(self, request: ClassRequest, counted: int) -> StageFlow[int]:
+        """Return the number of matches that really exist. `counted` is the server's count, which may be too high."""
         server, where = self.server, request.where
         if counted <= MOST_RESULTS and (yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))):
             return counted
@@ -124,16 +126,17 @@ class NegatedCount(Workaround):
         others = yield from server.count(combined("Not", where))
         if others > 10 * counted:
             yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
-        # The counts are of different moments, but the plain one is never too low.
+        # Writes may happen between the counts. The server's own count is never too low, so it is an upper bound.
         living = max(0, (yield from server.count()) - others)
         if living >= counted or not _is_negative(where, (yield from self._negated_by_list(where))):
             return counted
         return living
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
-        """Return the paths on which NotEqual and ContainsNone use the list of all objects.
+        """Return the negated paths of a filter that the server evaluates with its list of all objects.
 
-        A range index and the index of nested properties find the other values directly.
+        Nested properties and properties with only a range index are left out. Their indexes find the other values
+        directly.
         """
         paths = {property_of(each) for each in conditions(where) if each.get("operator") in NEGATIONS}
         names = {path for path in paths if path and "." not in path}
@@ -149,20 +152,23 @@ class NegatedCount(Workaround):
 
 
 def _has_added_uuids(request: ClassRequest) -> bool:
-    """Return True if the filter of a workaround has a list of uuids."""
+    """Return True if a workaround has changed the request, and its filter contains a list of uuids."""
     lists = (each for each in conditions(request.where) if each.get("operator") == "ContainsAny")
     return bool(request.reasons) and any(property_of(each) == "_id" for each in lists)
 
 
 def _count_keys(request: ClassRequest) -> list[tuple[str, str]]:
-    """Return the keys of each `meta { count }`. Groups and searches look for the objects, and count rightly."""
+    """Return the response keys of each `meta { count }` that may include deleted objects.
+
+    Return [] for grouped aggregates and searches, which load the objects and so count correctly.
+    """
     if request.searches or "groupBy" in request.arguments:
         return []
     return request.count_keys
 
 
 def _may_be_negative(where: Any) -> bool:
-    """Return True if a filter may match an object that is in no index."""
+    """Return True if a filter may match by negation alone, and so match deleted objects that are in no index."""
     operator = where.get("operator") if is_object(where) else None
     if operator == "And":
         return all(map(_may_be_negative, listed(where.get("operands"))))
@@ -172,7 +178,10 @@ def _may_be_negative(where: Any) -> bool:
 
 
 def _is_negative(where: JsonObject, negated_by_list: Collection[str]) -> bool:
-    """Return True if a valid filter matches an object that is in no index."""
+    """Return True if a valid filter matches an object that is in no index, such as a deleted object.
+
+    `negated_by_list` has the paths for which NotEqual and ContainsNone match such an object.
+    """
     operands = [_is_negative(operand, negated_by_list) for operand in listed(where.get("operands"))]
     if where["operator"] == "And":
         return all(operands)

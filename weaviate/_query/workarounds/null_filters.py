@@ -1,4 +1,4 @@
-"""The workaround for IsNull on objects that the null index does not know."""
+"""The workaround for IsNull filters on objects that are missing from the null index ("unindexed" objects)."""
 
 from __future__ import annotations
 
@@ -39,21 +39,21 @@ _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"
 
 
 class _Share(Enum):
-    """The user means all of the objects that the null index lacks, or none of them."""
+    """The portion of the unindexed objects that the user's filter should match: all or none."""
 
     ALL = auto()
     NONE = auto()
 
 
 class NullFilter(Workaround):
-    """Add the objects that the null index does not know to the matches of IsNull.
+    """Make IsNull match the objects that are missing from the null index.
 
-    Symptom: some objects match neither `IsNull true` nor `IsNull false`, so they also match Not of both. Those that
-    are older than the property have no value. Others have one: if the name of the property begins with "_", if its
-    index was added in place, or if an update has set a text without words.
-    Remedy: count these objects. Usually there are none, and the filter stays as it is. Otherwise read their values, and
-    add the right ones by their uuids. `_Unindexed` has the ways for more than a thousand.
-    Cost: one count. With many such objects, the server may have to read them all. The client says so once.
+    Symptom: some objects match neither `IsNull true` nor `IsNull false`, so they match the negation of both. Objects
+    that are older than the property are affected, and have no value. Objects with a value are affected if the property
+    name begins with "_", if its index was added in place, or if an update has set a text without words.
+    Remedy: count the unindexed objects. Usually there are none, and the filter stays unchanged. Otherwise read their
+    values, and add the matching objects by their uuids. `_Unindexed` has other methods for more than 1,000 objects.
+    Cost: one count. If many objects are unindexed, the server may have to read all of them, and the client warns once.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_init_properties.go#L103-L105
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_inverted_lsm.go#L38
     """
@@ -81,7 +81,10 @@ class NullFilter(Workaround):
         return _matching((yield from rows_of(exact)), exact, checked)
 
     def _repaired(self, request: ClassRequest, checked: Sequence[JsonObject]) -> StageFlow[ClassRequest]:
-        """Return the request with the right filter. The conditions in `checked` may match too much."""
+        """Return the request with its IsNull conditions rewritten.
+
+        The conditions in `checked` may match too many objects, because the caller checks the rows against them.
+        """
         replacements: list[tuple[JsonObject, JsonObject]] = []
         is_provisional = False
         for clause, is_negated in null_conditions(request):
@@ -96,7 +99,11 @@ class NullFilter(Workaround):
 
 
 def _checkable(request: ClassRequest) -> list[JsonObject]:
-    """Return the IsNull conditions that each row of the answer must fulfill. A module would see a further property."""
+    """Return the IsNull conditions that the client can check on the rows, because every row must satisfy them.
+
+    The check selects an extra property. So return [] if the query calls a model, which would see that property, or if
+    the rows are not plain objects.
+    """
     has_groups = not request.arguments.keys().isdisjoint({"group", "groupBy"})
     if request.kind != "Get" or has_groups or calls_models(request.given):
         return []
@@ -105,13 +112,13 @@ def _checkable(request: ClassRequest) -> list[JsonObject]:
 
 
 def _matching(rows: Rows, request: ClassRequest, checked: Sequence[JsonObject]) -> Rows:
-    """Return the rows that fulfill some conditions."""
+    """Return the rows that satisfy all IsNull conditions in `checked`."""
     wanted = [(request.key_of(property_of(clause) or "") or "", clause["valueBoolean"]) for clause in checked]
     return [row for row in rows if all(_is_null(row.get(key)) == is_null for key, is_null in wanted)]
 
 
 def null_conditions(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-    """Return the IsNull conditions on properties of the class itself, and if they are negated."""
+    """Return (condition, is_negated) for each IsNull condition on a property of the request's own class."""
     return [
         (clause, is_negated)
         for clause, is_negated in signed_conditions(request.where)
@@ -127,9 +134,9 @@ def _is_null(value: Any) -> bool:
 
 
 class _Unindexed:
-    """The objects that the null index does not know, for one condition.
+    """Rewrites one IsNull condition so that it handles the objects that are missing from the null index.
 
-    `is_checked` is True if the caller drops the rows that don't fulfill the condition.
+    `is_checked` is True if the caller drops the rows that don't satisfy the condition.
     """
 
     def __init__(
@@ -148,7 +155,7 @@ class _Unindexed:
         self.is_provisional = False
 
     def right_condition(self) -> StageFlow[JsonObject]:
-        """Return the condition to send. It is the same object if it is right as it is."""
+        """Return the condition to send. Return the original dict if the condition needs no change."""
         definition = yield from self._server.definition_if_known(self._name)
         item = properties_by_name(definition).get(self._name)
         data_type: str | None = None if item is None else item["dataType"][0].removesuffix("[]")
@@ -161,12 +168,13 @@ class _Unindexed:
         except LookUpError as error:
             if self._request.kind != "Write":
                 raise
-            # Below Not, the plain request would write to all of these objects. Leave them all out.
+            # Below Not, the unchanged filter would write to all unindexed objects. Exclude them all.
             self._server.skipped[NullFilter.name] = str(error)
             wanted = _Share.NONE
         if wanted is None and self._request.kind != "Write":
             return self._clause
-        wanted = wanted or _Share.NONE  # a write also spares the objects that are being written, and not yet indexed
+        # A write also excludes the objects that are being written and are not indexed yet.
+        wanted = wanted or _Share.NONE
         # Below Not, the condition has to match the objects that the user does not mean.
         if isinstance(wanted, _Share):
             adds_all = wanted is (_Share.NONE if self._is_negated else _Share.ALL)
@@ -175,18 +183,25 @@ class _Unindexed:
         return self._with_unindexed(added)
 
     def _with_unindexed(self, *filters: JsonObject) -> JsonObject:
-        """Return a condition that also matches those of these objects that some filters match."""
+        """Return the condition, extended to the unindexed objects that match all `filters`."""
         opposite = self._clause | {"valueBoolean": not self._clause["valueBoolean"]}
         return combined("Or", self._clause, combined("And", combined("Not", opposite), *filters))
 
     def _for_local_mode(self) -> JsonObject:
-        """Local mode knows all objects. It warns of `IsNull true`, unless the client shows that it works around it."""
+        """Return the condition to send to local mode, where no object is unindexed.
+
+        Local mode warns about the server bug when it sees `IsNull true`. The equivalent `Not (IsNull false)` avoids
+        that warning.
+        """
         if not self._clause["valueBoolean"]:
             return self._clause
         return combined("Not", self._clause | {"valueBoolean": False})
 
     def _wanted(self, data_type: str | None) -> StageFlow[JsonObject | _Share | None]:
-        """Return a filter for those of the objects that the user means. None if the index knows all objects."""
+        """Decide which unindexed objects the user's filter should match.
+
+        Return a filter for those objects, a `_Share` for all or none of them, or None if no object is unindexed.
+        """
         server, among = self._server, self._request.among
         if among is None:
             where = self._filter
@@ -202,7 +217,8 @@ class _Unindexed:
                 wanted = uuids_of(row for row in rows if _is_null(row[self._name]) == self._wants_null)
                 return by_uuids(wanted) if wanted else _Share.NONE
         if among is not None or data_type is None:
-            yield from server.definition()  # which raises the reason for an unknown class
+            # If the class definition can't be read, this call raises with the more helpful cause.
+            yield from server.definition()
             raise LookUpError(f"the server does not list the {number:,} objects that the null index lacks")
         self.is_provisional = True
         if data_type == "text":
@@ -210,10 +226,14 @@ class _Unindexed:
         return (yield from self._wanted_values(data_type, number))
 
     def _wanted_values(self, data_type: str, number: int) -> StageFlow[JsonObject | _Share]:
-        """`_wanted` for many objects. The index of the values tells which have one, but the server reads it whole."""
+        """Decide which of many unindexed objects should match, for a property that is not a text.
+
+        The index of the values shows which objects have a value, but the server must read that whole index.
+        """
         server, with_value = self._server, has_any_value(self._name, data_type)
         if not self._name.startswith("_"):
-            # Every write adds such a value to the null index. So if these objects have none now, that stays so.
+            # Every write of such a value updates the null index. So if no unindexed object has a value now, none will
+            # later.
             unindexed_values = combined("And", self._filter, with_value)
             if (yield from server.stays_empty(unindexed_values, f"unindexed values of {self._name}")):
                 return _Share.ALL if self._wants_null else _Share.NONE
@@ -223,15 +243,19 @@ class _Unindexed:
         return combined("Not", with_value) if self._wants_null else with_value
 
     def _wanted_texts(self, number: int) -> StageFlow[JsonObject | _Share]:
-        """`_wanted` for many objects. No index has the texts without words, so the server has to read the objects."""
+        """Decide which of many unindexed objects should match, for a text property.
+
+        No index has the texts without words, so the server must read the objects themselves.
+        """
         sample, _ = yield from self._server.first_rows(self._name, _SAMPLE, where=self._filter)
         nulls = sum(_is_null(row[self._name]) for row in sample)
-        # These are the objects from before the property, and a few may have a text without words by now.
+        # The unindexed objects predate the property. A few may have received a text without words since then.
         if nulls == len(sample) and not self._name.startswith("_"):
             if self._wants_null and self._is_checked:
                 return _Share.ALL
             if not self._wants_null and not self._is_negated:
-                return _Share.NONE  # as in the plain request, which is worth more than reading all for those few
+                # The unchanged request misses those few objects too. Finding them is not worth reading all objects.
+                return _Share.NONE
         yield from self._server.warn_if_slow(self._remedy(), number=number)
         most_are_null = 2 * nulls >= len(sample)
         exceptions = yield from find_exceptions(self._name, self._filter, self._server, most_are_null=most_are_null)
@@ -245,7 +269,11 @@ class _Unindexed:
 
 
 def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_null: bool) -> StageFlow[list[str]]:
-    """Return the uuids of the matches that have a text while most have none, or the reverse. A sort puts them first."""
+    """Return the uuids of the few matches of `where` that differ from the majority in having a text or not.
+
+    With `most_are_null`, return the objects that have a value for the property `name`. Otherwise return the objects
+    without a value. A sort puts those objects first. Raises `LookUpError` if there are too many to list.
+    """
     key = sort_key(name, "desc" if most_are_null else "asc")
     may_expire = bool(expiry_filter((yield from server.definition())))
     for most in (_SAMPLE, MOST_RESULTS):

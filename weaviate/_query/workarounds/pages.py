@@ -1,4 +1,4 @@
-"""Workarounds for the pages of a filter."""
+"""Workarounds for the pagination of filtered queries."""
 
 from __future__ import annotations
 
@@ -31,22 +31,24 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _SAMPLE = 400
-"""The objects that show if a range is slow to read."""
+"""The number of objects that are sampled to estimate whether a range is slow to read."""
 
 _MOST_ABOVE = 5000
-"""Pages by key in descending order are cheap while at most this number of objects come before them."""
+"""Keyset pagination in descending order is cheap while at most this number of objects precede the page."""
 
 _COMPLEMENTS = {"LessThan": "GreaterThanEqual", "LessThanEqual": "GreaterThan"}
 
 
 class RangePage(Workaround):
-    """Get the right page of a filter that is a single range or pattern.
+    """Return the correct page for a filter that is a single range or Like condition.
 
-    Symptom: the server reads only the lowest values, up to offset plus limit. Then it sorts and pages just these.
-    Remedy: add a second operand, so that the server reads the whole range. If the range has many different values,
-    avoid that: take pages without a sort in the order of the values, and end a descending range behind its page.
-    Cost: a sample of the range, and up to two more look-ups. A sort by another property reads the whole range. The
-    client says so once for a large one.
+    Symptom: the server reads only the lowest values, up to offset plus limit. Then it sorts and paginates only those
+    objects.
+    Remedy: add a second operand, so that the server reads the whole range. That is slow if the range has many distinct
+    values. In that case, sort an unsorted query by the filtered property, and narrow the range of a descending sort so
+    that it ends just after the page.
+    Cost: a sample of the range, and up to two more lookups. A sort by another property reads the whole range, and the
+    client warns once if the range is large.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go#L96
     """
 
@@ -56,7 +58,7 @@ class RangePage(Workaround):
     triggers = frozenset({"offset", "sort"})
 
     def applies(self, request: ClassRequest) -> bool:
-        # With a limit alone, any matches are right.
+        # Only sorts and offsets need this workaround. With a limit alone, any matches are a correct answer.
         is_ordered = bool(request.keys) or "offset" in request.arguments
         return is_ordered and not request.searches and lone_range(request.where) is not None
 
@@ -68,7 +70,8 @@ class RangePage(Workaround):
             return (yield from rows_of(request))
         ranged = None
         if lone["operator"] in RANGES and not lone.keys().isdisjoint(VALUE_KEYS.values()):
-            # Pages by key are right as they are, unless the property is a list. Others are wrong for any class.
+            # An ascending sort by the filtered property is already correct, unless the property is a list. All other
+            # pages need the workaround, even if the class definition can't be read.
             if not begins_with_lowest and not (yield from self.server.definition_if_known()):
                 yield from self.server.warn_if_slow("The permission read_collections can make it fast.", lone)
                 return (yield from rows_of(request.changed(where=read_whole(lone))))
@@ -84,7 +87,10 @@ class RangePage(Workaround):
         return (yield from rows_of(request.changed(where=read_whole(lone))))
 
     def _is_slow_to_read(self, lone: JsonObject, ranged: IndexedProperty) -> StageFlow[bool]:
-        """Return True if a range seems to have many different values. The result is the same for all its pages."""
+        """Return True if a sample shows that a range has many distinct values and no range index.
+
+        The sample does not depend on the page, so all pages of a query get the same result.
+        """
         if ranged.has_range_index or self.server.connection.apis.is_local_mode:
             return False
         rows, _ = yield from self.server.first_rows(ranged.name, _SAMPLE, where=lone)
@@ -94,14 +100,18 @@ class RangePage(Workaround):
     def _top_of_range(
         self, request: ClassRequest, lone: JsonObject, ranged: IndexedProperty
     ) -> StageFlow[JsonObject | None]:
-        """Return a cheap filter for the highest values of a range, down to the end of the page, or None."""
+        """Return a cheap filter for the highest values of a range, down to the end of a descending page.
+
+        Return None if there is no such filter.
+        """
         if lone["operator"] in _COMPLEMENTS:
             above = lone | {"operator": EnumName(_COMPLEMENTS[lone["operator"]])}
             if self.server.has(server_faults.OLD_VERSIONS) or (
                 yield from self.server.has_more_than(_MOST_ABOVE, above)
             ):
                 return None
-            # A range up to a value reads all lower ones. Not of the rest reads only the higher ones.
+            # For `x < value`, the server reads all lower values. For `Not (x >= value)`, it reads only the higher
+            # values.
             below = combined("Not", above)
             bound = yield from bound_of_page(request, ranged, below, self.server)
             return None if bound is None else combined("And", bound, below)
@@ -118,11 +128,14 @@ class RangePage(Workaround):
 
 
 class PageOfShards(Workaround):
-    """Give the pages of a filter one order in a class with several shards.
+    """Give all pages of a filtered query a consistent order in a class with several shards.
 
-    Symptom: each shard returns its oldest matches, and the server merges them by uuid. Pages repeat and skip objects.
-    Remedy: sort by `_id`. With many matches, try only the lowest uuids first: a full page of them is right.
-    Cost: a read of the class, or a count. The server reads all matches if the lowest uuids don't fill the page.
+    Symptom: each shard returns its oldest matches, and the server merges them by uuid. So pages repeat and skip
+    objects.
+    Remedy: sort by `_id`. In a large class, first restrict the query to the lowest uuids. If they fill the page, the
+    page is correct.
+    Cost: a lookup of the class definition, or a count. The server reads all matches if the lowest uuids don't fill the
+    page.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2280-L2283
     """
 
@@ -148,7 +161,11 @@ class PageOfShards(Workaround):
         return (yield from rows_of(by_uuid))
 
     def _bounds(self, end: int) -> StageFlow[list[str]]:
-        """Return uuids below which the first `end` matches probably are: if many objects match, and if fewer do."""
+        """Return ascending uuid prefixes to try as upper bounds for the first `end` matches.
+
+        The first bound is enough if most objects match. Each later bound covers eight times as many uuids. The list is
+        empty for a small class.
+        """
         size = yield from self.server.count()
         if size <= 2 * FEW:
             return []

@@ -1,4 +1,4 @@
-"""Warnings for the pages of a search that don't fit together. `hybrid_depth.py` warns about deep hybrid pages."""
+"""Warnings for searches whose pages can repeat or skip results. `hybrid_depth.py` warns about deep hybrid pages."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""Find where a sorted page ends, so that the server has to sort only the objects up to there.
+"""Find the value at which a sorted page ends, so that the server sorts only the objects up to that value.
 
-For one number or date, servers read the page from the index of its values, which is fast. With a second sort key they
-read every match instead, which is right. A filter that ends behind the page makes that fast too.
+For a sort by one number or date, the server reads the page from the index of the values. That is fast, but omits the
+objects without a value. With a second sort key, the server reads every match, which is correct but slow. A filter that
+ends just after the page makes the correct sort fast too.
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go#L195-L210
 """
 
@@ -34,11 +35,11 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _SLACK = 20
-"""The objects behind a page that its bound includes, in case some are deleted before the page is read."""
+"""The number of extra objects that the bound of a page includes, in case some are deleted before the page is read."""
 
 
 class IndexedProperty(NamedTuple):
-    """A property with one number or date, and its class."""
+    """A property of type int, number or date. `settings` is its definition, and `definition` is that of its class."""
 
     name: str
     data_type: str
@@ -47,7 +48,10 @@ class IndexedProperty(NamedTuple):
 
     @classmethod
     def of(cls, clause: JsonObject, server: LookUps) -> StageFlow[IndexedProperty | None]:
-        """Return the property of a sort key or a condition, None if it has another type. Raises `LookUpError`."""
+        """Look up the property that a sort key or a condition names. Raises `LookUpError`.
+
+        Return None if the path is not a property of type int, number or date.
+        """
         name = property_of(clause)
         if name is None or name in METADATA:
             return None
@@ -59,28 +63,30 @@ class IndexedProperty(NamedTuple):
 
     @property
     def is_filterable(self) -> bool:
-        """True if the property has the index that servers sort by."""
+        """True if the property has a filterable index, which the server also uses for sorting."""
         return self.settings.get("indexFilterable") is not False
 
     @property
     def has_range_index(self) -> bool:
-        """True if any range costs about the same, and is always read whole."""
+        """True if the property has `indexRangeFilters`. The server then reads any range whole, at about equal cost."""
         return bool(self.settings.get("indexRangeFilters"))
 
     def with_value(self, server: LookUps) -> JsonObject | None:
-        """Return a cheap filter that matches only objects with a value, and usually all. None if there is none.
+        """Return a cheap filter for the objects that have a value, or None if no index supports such a filter.
 
-        Not of it finds the others. That needs a server without `OLD_VERSIONS`.
+        The filter may miss a few objects with a value, but never matches an object without one. Callers negate it to
+        find the objects without a value, so the result is also None on a server with the bug `OLD_VERSIONS`.
         """
         if server.has(server_faults.OLD_VERSIONS):
             return None
         has_null_index = section(self.definition, "invertedIndexConfig").get("indexNullState")
-        if has_null_index and not self.name.startswith("_"):  # the null index has no values of such a property
+        # The null index has no entries for a property whose name starts with an underscore.
+        if has_null_index and not self.name.startswith("_"):
             return condition(self.name, "IsNull", valueBoolean=False)
         return has_any_value(self.name, self.data_type) if self.has_range_index else None
 
     def filtered(self, request: ClassRequest, more: JsonObject) -> ClassRequest:
-        """Return the request with a further filter, and with the same treatment of expired objects."""
+        """Return the request narrowed by the filter `more`, without changing whether expired objects are hidden."""
         date = expiry_filter(self.definition)
         if request.where is None and date is not None and date not in METADATA:
             request = request.selecting([date])  # `EXPIRED_OBJECTS` affects only queries with a filter
@@ -90,9 +96,10 @@ class IndexedProperty(NamedTuple):
 def bound_of_page(
     request: ClassRequest, sorted_by: IndexedProperty, where: JsonObject | None, server: LookUps
 ) -> StageFlow[JsonObject | None]:
-    """Return a range that has all values up to the end of the page. None if the values may end before the page does.
+    """Return a range condition that includes all sort values up to the end of the requested page.
 
-    It asks the index for the values behind the page, among the matches of `where`.
+    The bound is a value just after the page, looked up among the matches of `where`. Return None if no bound can be
+    found, for example because the values end before the page does.
     """
     if not (request.is_page and sorted_by.is_filterable and server.has(server_faults.SORT_WITHOUT_VALUE)):
         return None
@@ -110,7 +117,10 @@ def bound_of_page(
 
 
 def value_behind(position: int, key: JsonObject, where: JsonObject | None, server: LookUps) -> StageFlow[object]:
-    """Return a value that a sort has at a position or a little later. None if none was found."""
+    """Return the value at `position` or slightly later, when the matches of `where` are sorted by `key`.
+
+    Return None if there is no value there, or if the position is beyond the server's QUERY_MAXIMUM_RESULTS.
+    """
     name = property_of(key) or ""
     try:
         rows = yield from server.rows(name, where=where, sort=[key], offset=position, limit=_SLACK)
@@ -122,7 +132,10 @@ def value_behind(position: int, key: JsonObject, where: JsonObject | None, serve
 
 
 def up_to_end_of_page(request: ClassRequest, sorted_by: IndexedProperty, server: LookUps) -> StageFlow[ClassRequest]:
-    """Return the request with a filter that ends behind its page. It is the same request if there is no such filter."""
+    """Return the request with a filter that excludes the objects that sort well after its page.
+
+    Return the request unchanged if no such filter can be built.
+    """
     with_value = sorted_by.with_value(server)
     # In ascending order, the objects without a value come first.
     needs_nulls = not is_descending(request.keys[0]) and not needs_value(request.where, sorted_by.name)

@@ -1,4 +1,4 @@
-"""Workarounds for sorts. `sort_bounds.py` says how servers sort."""
+"""Workarounds for sorted queries. `sort_bounds.py` explains how the server sorts."""
 
 from __future__ import annotations
 
@@ -34,16 +34,16 @@ if TYPE_CHECKING:
 _SORT = frozenset({"sort"})
 
 _SMALLEST_DEFAULT_LIMIT = 10
-"""A query without a limit that has fewer rows has probably run out of values."""
+"""A query without a limit that returns fewer rows than this has probably reached the end of the values."""
 
 
 class TiesOfShards(Workaround):
-    """Give objects with equal values one order on all pages of a class with several shards.
+    """Give objects with equal sort values a consistent order across the pages of a class with several shards.
 
     Symptom: the server merges the shards by the sort keys alone, so pages repeat and skip objects that tie.
-    Remedy: add `_id` as the last key of a query that has an offset.
-    Cost: one shard costs a read of the class. In several, a sort by one number or date costs a look-up for the end of
-    the page, and the server reads the ties there.
+    Remedy: add `_id` as the last sort key of a query that has an offset.
+    Cost: a lookup of the class definition if there is one shard. With several shards, a sort by one number or date
+    costs a lookup for the end of the page, and the server reads all objects that tie there.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2273
     """
 
@@ -60,7 +60,8 @@ class TiesOfShards(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         if not (yield from self.server.has_several_shards()):
             return (yield from rows_of(request))
-        # The server reads all matches for other keys anyway, and only the lowest values of a single range.
+        # Only a sort that uses an index gains from a bound. For other sorts, the server reads all matches anyway. For a
+        # single range, it reads only the lowest values.
         is_by_index = len(request.keys) == 1 and self.server.has(server_faults.SORT_WITHOUT_VALUE)
         if is_by_index and lone_range(request.where) is None:
             sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
@@ -74,13 +75,14 @@ class TiesOfShards(Workaround):
 
 
 class AscendingSort(Workaround):
-    """Keep the objects without a value in an ascending sort by one number or date.
+    """Include the objects without a value in an ascending sort by one number or date.
 
-    Symptom: the server reads the page from the index of the values, and so leaves these objects out. They belong on
-    the first page, and the answer does not show that they are missing.
-    Remedy: count them by the null index or the range index. If there are any, sort them and the first values with a
-    second key. Without such an index, sort all matches with a second key.
-    Cost: one count with an index. Without one, the server reads all matches. The client says so once for a large class.
+    Symptom: the server reads the page from the index of the values, which lacks the objects without a value. Those
+    objects belong on the first page, and the answer does not show that they are missing.
+    Remedy: count those objects with the null index or the range index. If there are any, sort them and the lowest
+    values with a second sort key. If the class has neither index, sort all matches with a second sort key.
+    Cost: one count if there is an index. Otherwise the server reads all matches, and the client warns once if the class
+    is large.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/lsm_sorter.go#L77-L78
     """
 
@@ -98,7 +100,8 @@ class AscendingSort(Workaround):
         if not (yield from self.server.definition_if_known()):
             return (yield from rows_of((yield from self._without_class(request))))
         sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
-        # Without an index to sort by, the second key costs nothing. It keeps the answer right if the class has changed.
+        # If the property has no index to sort by, the second key costs nothing. It keeps the answer correct if the
+        # cached class definition is stale.
         if sorted_by is None or not sorted_by.is_filterable:
             return (yield from rows_of(_by_objects(request)))
         with_value = sorted_by.with_value(self.server)
@@ -110,7 +113,11 @@ class AscendingSort(Workaround):
     def _with_index(
         self, request: ClassRequest, sorted_by: IndexedProperty, with_value: JsonObject
     ) -> StageFlow[ClassRequest]:
-        """Return the request to send. It always has a filter, so that ties come in the same order on every way."""
+        """Return the request to send if an index can find the objects without a value.
+
+        `with_value` matches the objects that have a value. The returned request always has a filter, so that ties have
+        the same order whether or not values are missing.
+        """
         missing = yield from self._count_missing(request, with_value)
         if not missing:
             return request if request.where is not None else sorted_by.filtered(request, with_value)
@@ -122,7 +129,11 @@ class AscendingSort(Workaround):
         return _by_objects(bounded)
 
     def _without_class(self, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return the request to send if the class can't be read. The count fails if there is no null index."""
+        """Return the request to send if the class definition can't be read.
+
+        The request stays unchanged if a count shows that no value is missing. That count fails without a null index,
+        and the request then gets a second sort key.
+        """
         name = property_of(request.keys[0]) or ""
         if not name.startswith("_") and not self.server.has(server_faults.OLD_VERSIONS):
             with suppress(LookUpError):
@@ -135,7 +146,9 @@ class AscendingSort(Workaround):
     def _count_missing(self, request: ClassRequest, with_value: JsonObject) -> StageFlow[int]:
         """Return the number of matches that may have no value."""
         if "WithinGeoRange" in operators_in(request.where):
-            return 1  # a count can't tell: see `GeoFilter`. An area has few objects, so sorting them all is cheap
+            # A count is unreliable with a geo filter: see `GeoFilter`. Assume that a value is missing. An area has few
+            # objects, so sorting all of them is cheap.
+            return 1
         subject = f"without {property_of(request.keys[0])}" if request.where is None else None
         return (yield from self.server.count_negated(narrowed(request.where, combined("Not", with_value)), subject))
 
@@ -150,10 +163,12 @@ class AscendingSort(Workaround):
 
 
 class DescendingSort(Workaround):
-    """Keep the objects without a value in a descending sort by one number or date.
+    """Include the objects without a value in a descending sort by one number or date.
 
-    Symptom: as for `AscendingSort`, but these objects belong on the last pages.
-    Remedy: send the plain request. If its page is not full, get the objects without a value with a second key.
+    Symptom: the server reads the page from the index of the values, which lacks the objects without a value. Those
+    objects belong on the last pages.
+    Remedy: send the request unchanged. If the page is not full, fetch the objects without a value with a second sort
+    key.
     Cost: none for a full page with a limit. Otherwise one or two more requests.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/lsm_sorter.go#L106-L107
     """
@@ -180,8 +195,8 @@ class DescendingSort(Workaround):
             return rows
         remedy = f"It looks for those without {name}. A filter that leaves them out avoids that."
         yield from self.server.warn_if_slow(remedy, request.where)
-        # Both answers have the same positions, whatever has expired. Their ties may have different orders, so the
-        # values come from the first one, as on the other pages.
+        # Both answers cover the same positions, even if objects have expired, but they may order ties differently. So
+        # the objects with a value come from the first answer, as they do on the other pages.
         whole = yield from rows_of(_by_objects(request))
         return [row for row in rows if row.get(key) is not None] + [row for row in whole if row.get(key) is None]
 
@@ -192,7 +207,7 @@ class DescendingSort(Workaround):
         values = [row[key] for row in rows if row.get(key) is not None]
         if values and not _may_be_from_index(values[-1]):
             return True
-        # A value behind the page shows that the page was full, or that only expired objects are missing from it.
+        # If a value exists after the page, then the page was full, or only expired objects are missing from it.
         if request.limit is None and len(values) < _SMALLEST_DEFAULT_LIMIT:
             return False
         has_expiry = bool(expiry_filter((yield from self.server.definition_if_known())))
@@ -204,7 +219,7 @@ class DescendingSort(Workaround):
         return (yield from value_behind(end, request.keys[0], request.where, self.server)) is not None
 
     def _in_one_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return a request that is right at once, for a query that calls a model or merges its objects."""
+        """Return a request that needs no follow-up, for a query that calls a model or groups its objects."""
         sorted_by = None
         if (yield from self.server.definition_if_known()):
             sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
@@ -215,10 +230,12 @@ class DescendingSort(Workaround):
 
 
 class SortOfShards(Workaround):
-    """Select the properties that a query sorts by.
+    """Add the properties that a query sorts by to its selection.
 
-    Symptom: the server merges shards by the returned properties, so a sort by another one has the wrong order.
-    Remedy: select it too, and remove it from the answer. That is cheaper than asking for the number of shards.
+    Symptom: the server merges shards by the returned properties, so a sort by an unselected property has the wrong
+    order.
+    Remedy: select the property too, and remove it from the answer. That is cheaper than looking up the number of
+    shards.
     Cost: a few bytes for each object.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2273
     """
@@ -232,14 +249,15 @@ class SortOfShards(Workaround):
         return "groupBy" not in request.arguments and may_have_shards(self, request) and bool(_unselected_keys(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        # A grouped task reads what is selected, so it gets a further property only where that is needed.
+        # A grouped task passes all selected properties to the model, so add a property only if there are several
+        # shards.
         if not calls_models(request.given) or (yield from self.server.has_several_shards()):
             request = request.selecting((yield from self.server.selectable(_unselected_keys(request))))
         return (yield from rows_of(request))
 
 
 def may_have_shards(workaround: Workaround, request: ClassRequest) -> bool:
-    """Return False for a tenant, and for local mode in this process. Both read one shard."""
+    """Return True if a request may read several shards. A tenant and in-process local mode have only one shard."""
     return "tenant" not in request.arguments and not workaround.server.connection.is_in_process
 
 
@@ -249,16 +267,19 @@ def _unselected_keys(request: ClassRequest) -> list[str]:
 
 
 def _may_lose_objects(request: ClassRequest) -> bool:
-    """Return True for a sort by one property that may have to return objects without a value."""
+    """Return True if a request sorts by a single property and may match objects without a value for it."""
     name = property_of(request.keys[0]) if len(request.keys) == 1 and not request.searches else None
     return name is not None and name not in METADATA and not needs_value(request.where, name)
 
 
 def _by_objects(request: ClassRequest) -> ClassRequest:
-    """Return the request with its key twice. The server then sorts the objects themselves."""
+    """Return the request with its sort key repeated.
+
+    With two sort keys, the server sorts the objects themselves instead of reading the index, so no object is lost.
+    """
     return request.changed(sort=request.keys * 2)
 
 
 def _may_be_from_index(value: Any) -> bool:
-    """Return True for a number or a date."""
+    """Return True if a value is a number or a date, which are the types that the server sorts by an index."""
     return type(value) in {float, int} or stored_date(value) is not None

@@ -39,7 +39,7 @@ class BoostThreshold(Workaround):
     is_optional = False
 
     def applies(self, request: ClassRequest) -> bool:
-        # Local mode knows if the fault touches the data, and warns itself.
+        # Local mode knows whether the bug would affect the data, and emits its own warning.
         is_remote = not self.server.connection.is_in_process
         return is_remote and "boost" in request.arguments and has_threshold(request.arguments)
 
@@ -49,10 +49,10 @@ class BoostThreshold(Workaround):
 
 
 class HybridAggregate(Workaround):
-    """Warn of a hybrid aggregate with a filter or with properties.
+    """Warn about a hybrid aggregate that has a filter or names the properties to search.
 
-    Symptom: the keyword part of the search ignores both.
-    Remedy: none without changing the request. The warning advises a depth, which `hybrid_depth.py` answers.
+    Symptom: the keyword part of the search ignores both the filter and the properties.
+    Remedy: none without changing the request. The warning recommends a depth, which `hybrid_depth.py` implements.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L149
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/hybrid.go#L39-L43
     """
@@ -75,12 +75,12 @@ class HybridAggregate(Workaround):
 
 
 class OpenDistance(Workaround):
-    """End an aggregate within a distance that has no object limit.
+    """Prevent a hang in an aggregate that has a distance or certainty but no object limit.
 
     Symptom: with 100 or more matches, the server hangs and stays busy, unless the index is hnsw.
-    Remedy: send an object limit of 10,000. Warn if the count reaches that, or the lower limit of an hfresh index.
-    The limit is also sent if the class can't be read, because the plain request may never end.
-    Cost: one request for the class.
+    Remedy: send an object limit of 10,000. Warn if the count reaches that limit, or the lower limit of an hfresh index.
+    The limit is also sent if the class definition can't be read, because the unchanged request may never end.
+    Cost: one lookup of the class definition.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/flat/index.go#L761
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hfresh/search.go#L68
     """
@@ -93,7 +93,7 @@ class OpenDistance(Workaround):
     def applies(self, request: ClassRequest) -> bool:
         if self.server.connection.is_in_process or not has_threshold(request.arguments):
             return False
-        # Servers refuse a distance from 2 on without a limit. With one, they would ignore it.
+        # Without a limit, the server rejects a distance of 2 or more. With a limit, it would ignore that distance.
         return "objectLimit" not in request.arguments and (_near(request).get("distance") or 0) < 2
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
@@ -114,7 +114,7 @@ class OpenDistance(Workaround):
     def _count(self, request: ClassRequest, rows: Rows) -> StageFlow[int]:
         """Return the number of objects that the search has found."""
         count: int = sum(section(row, _COUNT).get("count", 0) for row in rows)
-        # Groups lack the objects without a value. A second search by a text would cost an embedding.
+        # Groups omit the objects without a value, so count again without groups, unless that would cost an embedding.
         if "groupBy" in request.arguments and count < MOST_RESULTS and not needs_embedding(request.arguments):
             with suppress(LookUpError):
                 return (yield from self.server.count(**request.changed(groupBy=None, limit=None).arguments))
@@ -127,14 +127,17 @@ def _near(request: ClassRequest) -> JsonObject:
 
 
 def _searched_vectors(request: ClassRequest, definition: JsonObject) -> list[JsonObject]:
-    """Return the settings of the vectors that a search uses. Those that the class lacks are empty."""
+    """Return the configuration of each vector that a search targets, with {} for a vector that the class lacks."""
     near, vectors = _near(request), vectors_by_name(definition)
     targets = listed(near.get("targetVectors") or section(near, "targets").get("targetVectors")) or vectors
     return [section(vectors, name) for name in targets]
 
 
 def _warn_if_capped(request: ClassRequest, count: int, definition: JsonObject) -> None:
-    """Warn if an hfresh index may have ended the search. With an unknown class, its default limit is suspicious."""
+    """Warn if `count` suggests that the rescore limit of an hfresh index has cut off the search.
+
+    If the class definition is unknown, warn if `count` equals the default rescore limit.
+    """
     limits = [
         section(section(vector, "vectorIndexConfig"), "rq").get("rescoreLimit") or _RESCORE_LIMIT
         for vector in _searched_vectors(request, definition)
