@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import GraphQLError
 
 from weaviate._query.graphql_stages import GraphQLOffError
-from weaviate._query.staged_query import INVALID_QUERY, Spending
+from weaviate._query.staged_query import INVALID_QUERY, PaidCallTracker
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import MESSAGE_PATH, MessagesUnavailableError, RefusedCall, call, is_from_message_api
 from weaviate.connect.operations import unexpected_status
@@ -49,17 +49,17 @@ def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
     """
     if query.context.connection.apis.choice == "search":
         return _only_by_messages(query, _NO_MESSAGES)
-    return _Choice(query).answer()
+    return _ApiChoice(query).answer()
 
 
-class _Choice:
+class _ApiChoice:
     """Sends a query over the preferred API, and falls back to the other API unless a paid model may have run."""
 
     def __init__(self, query: StagedQuery) -> None:
         self._query = query
         self._apis = query.context.connection.apis
         self._arrays = query.context.connection.returns_arrays
-        self._spending = Spending()
+        self._paid_calls = PaidCallTracker()
         self._fallback = Fallback()
 
     def answer(self) -> StageFlow[JsonObject]:
@@ -73,27 +73,29 @@ class _Choice:
             except MessagesUnavailableError as error:
                 raise _unavailable(error.response, "a search message failed") from None
             if answer is not None:
-                if "errors" not in answer or self._spending.has_paid or translation.is_best_by_messages:
+                if "errors" not in answer or self._paid_calls.has_paid or translation.is_best_by_messages:
                     return answer
                 return (yield from _unless_it_fails(self._by_graphql(), answer))
         if not has_messages and self._apis.pauses_messages:
-            return (yield from self._answer_in_pause())
+            return (yield from self._answer_while_messages_pause())
         return (yield from self._by_graphql_unless_off())
 
     def _falls_back(self, translation: Translation | PreparedQuery, failure: Outcome) -> bool:
         """Return True if the query should be retried over GraphQL after a search message has failed."""
-        if self._spending.has_paid or translation.needs_messages:
+        if self._paid_calls.has_paid or translation.needs_messages:
             return False
         if not isinstance(failure, WeaviateConnectionError):
             return True
-        if not failure.sent or not isinstance(failure, WeaviateTimeoutError):
-            return failure.sent
+        if not failure.sent:
+            return False
+        if not isinstance(failure, WeaviateTimeoutError):
+            return True
         if failure.is_total and self._apis.needs_fallback(failure) and self._apis.has_graphql:
             # No time is left to try GraphQL for this query, so the next query starts with GraphQL.
             self._apis.saw_fallback_work(failure)
         return not failure.is_total and self._apis.needs_fallback(failure)
 
-    def _answer_in_pause(self) -> StageFlow[JsonObject]:
+    def _answer_while_messages_pause(self) -> StageFlow[JsonObject]:
         """Answer a query over GraphQL while search messages are paused after a failure.
 
         If GraphQL returns errors and the query prefers messages, try messages too. The user then sees the same error
@@ -108,7 +110,7 @@ class _Choice:
 
     def _by_messages(self, translation: Translation | PreparedQuery) -> Flow[JsonObject]:
         if isinstance(translation, Translation) and translation.is_paid:
-            return self._spending.watch(self._by_paid_messages(translation))
+            return self._paid_calls.watch(self._by_paid_messages(translation))
         return translation.answer(self._query.context.names, arrays=self._arrays)
 
     def _by_paid_messages(self, translation: Translation) -> Flow[JsonObject]:
@@ -121,13 +123,13 @@ class _Choice:
 
     def _by_graphql_unless_off(self) -> StageFlow[JsonObject]:
         """Answer a query over GraphQL, and fall back to search messages if the GraphQL API is disabled."""
-        spending = self._query.spending = Spending()
+        paid_calls = self._query.paid_calls = PaidCallTracker()
         try:
             answer = yield from self._by_graphql()
         except GraphQLOffError as off:
             if self._apis.choice == "graphql":
                 raise unexpected_status(off.response, f'Query: {off}, and query_api="graphql" needs it') from None
-            if spending.has_paid:
+            if paid_calls.has_paid:
                 raise unexpected_status(off.response, f"Query: {off}") from None
             reason = f"{off}, and {_NO_MESSAGES}"
         else:
@@ -150,7 +152,8 @@ class _Choice:
         With `only_if_needed`, return a translation only if GraphQL can't answer the query. Otherwise also return a
         translation if messages are the first choice for the query.
         """
-        apis, query = self._apis, self._query
+        apis = self._apis
+        query = self._query
         if only_if_needed and not (apis.allows_messages and self._may_need_messages()):
             return None
         try:
@@ -172,7 +175,8 @@ class _Choice:
 
 
 def _only_by_messages(query: StagedQuery, reason: str) -> Flow[JsonObject]:
-    names, arrays = query.context.names, query.context.connection.returns_arrays
+    names = query.context.names
+    arrays = query.context.connection.returns_arrays
     return answer_by_messages(query, names, operation_name=query.operation_name, reason=reason, arrays=arrays)
 
 
@@ -211,8 +215,9 @@ def answer_by_messages(
     """
     try:
         document = query.ast()
-        if (known := None if variables else prepared(document, operation_name)) is not None:
-            return (yield from known.answer(names, arrays=arrays))
+        prepared_query = None if variables else prepared(document, operation_name)
+        if prepared_query is not None:
+            return (yield from prepared_query.answer(names, arrays=arrays))
         if is_introspection(document):
             return (yield from answer_introspection(document, variables, operation_name))
         return (yield from answer_document(document, variables, operation_name, names=names, arrays=arrays))

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-class _Active(NamedTuple):
+class _EnabledWorkarounds(NamedTuple):
     """The workarounds that are enabled for one kind of request and one server version, and all their triggers."""
 
     workarounds: tuple[type[Workaround], ...]
@@ -44,13 +44,15 @@ class _Active(NamedTuple):
 
 
 @lru_cache(maxsize=64)
-def _active(workarounds: tuple[type[Workaround], ...], kind: str, release: Release, *, repairs: bool) -> _Active:
+def _enabled_workarounds(
+    workarounds: tuple[type[Workaround], ...], kind: str, release: Release, *, repairs: bool
+) -> _EnabledWorkarounds:
     chosen = tuple(
         each
         for each in workarounds
         if kind in each.kinds and (repairs or not each.is_optional) and (not each.fault or each.fault.is_in(release))
     )
-    return _Active(chosen, frozenset[str]().union(*(each.triggers for each in chosen)))
+    return _EnabledWorkarounds(chosen, frozenset[str]().union(*(each.triggers for each in chosen)))
 
 
 class ForEachClass:
@@ -64,7 +66,8 @@ class ForEachClass:
 
     def __call__(self, query: StagedQuery) -> StageFlow[JsonObject] | None:
         """Return the flow that answers a query with workarounds, or None if the query triggers no workaround."""
-        connection, text = query.context.connection, query.written_text
+        connection = query.context.connection
+        text = query.written_text
         if text is not None and not self._may_apply_to(text, connection):
             return None
         parts: list[_ClassPart] = []
@@ -72,38 +75,40 @@ class ForEachClass:
             for root, node in query.classes():
                 if text is not None:  # builders have warned already
                     _warn_of_far_dates(entries(node.arguments or (), {}))
-                active = self._active(root.name.value, connection)
-                if _has_trigger(node, active.triggers):
-                    parts.append(_ClassPart(query, _request_of(root, node), active.workarounds, key_of(root)))
+                enabled = self._enabled_workarounds(root.name.value, connection)
+                if _has_trigger(node, enabled.triggers):
+                    parts.append(_ClassPart(query, _request_of(root, node), enabled.workarounds, key_of(root)))
         except INVALID_QUERY:
             return None
         return _answer(query, parts) if parts else None
 
     def applies_to_filter(self, kind: Kind, where: JsonObject, connection: BaseConnection) -> bool:
         """Return True if the filter of an iteration, export, delete or update triggers a workaround."""
-        return not self._active(kind, connection).triggers.isdisjoint(operators_in(where))
+        return not self._enabled_workarounds(kind, connection).triggers.isdisjoint(operators_in(where))
 
-    def right_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[tuple[ClassRequest, str]]:
+    def rewrite_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[tuple[ClassRequest, str]]:
         """Apply the workarounds to a "Read" or "Write" request, without sending the request itself.
 
         Return the rewritten request, and a warning about skipped workarounds. The warning is "" if none was skipped.
         """
         connection = query.context.connection
-        part = _ClassPart(query, request, self._active(request.kind, connection).workarounds, request.kind)
+        part = _ClassPart(query, request, self._enabled_workarounds(request.kind, connection).workarounds, request.kind)
         with closing(part.flow()) as flow:
-            right = cast("ClassRequest", (yield from _until_request(flow)))
-        if right.reasons:
-            document = query_document(field_node(request.kind, [right.node()]))
-            log_workaround(document, " and ".join(right.reasons), connection)
-        return right, part.warning()
+            rewritten = cast("ClassRequest", (yield from _until_request(flow)))
+        if rewritten.reasons:
+            document = query_document(field_node(request.kind, [rewritten.node()]))
+            log_workaround(document, " and ".join(rewritten.reasons), connection)
+        return rewritten, part.warning()
 
-    def _active(self, kind: str, connection: BaseConnection) -> _Active:
-        return _active(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
+    def _enabled_workarounds(self, kind: str, connection: BaseConnection) -> _EnabledWorkarounds:
+        return _enabled_workarounds(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
 
     def _may_apply_to(self, text: str, connection: BaseConnection) -> bool:
         """Return False if the query text has no trigger and no out-of-range date, so it need not be parsed."""
         kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
-        has_trigger = any(word in text for kind in kinds for word in self._active(kind, connection).triggers)
+        has_trigger = any(
+            word in text for kind in kinds for word in self._enabled_workarounds(kind, connection).triggers
+        )
         return has_trigger or may_have_far_date(text)
 
 
@@ -140,7 +145,9 @@ def _selects_top_occurrences(node: FieldNode) -> bool:
 def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
     if isinstance(where, ListValueNode):
         return any(_has_operator(operand, operators) for operand in where.values)
-    for each in where.fields if isinstance(where, ObjectValueNode) else ():
+    if not isinstance(where, ObjectValueNode):
+        return False
+    for each in where.fields:
         if isinstance(each.value, EnumValueNode) and each.value.value in operators:
             return True
         if each.name.value == "operands" and _has_operator(each.value, operators):
@@ -150,7 +157,9 @@ def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
 
 def _warn_of_far_dates(value: Any) -> None:
     """Search query arguments recursively, and warn about filter dates that overflow the server's index."""
-    for key, item in value.items() if is_object(value) else ():
+    if not is_object(value):
+        return
+    for key, item in value.items():
         if key in DATE_KEYS:
             warn_of_far_dates(item, f"where.{key}")
         elif not key.startswith("vector"):
@@ -192,7 +201,8 @@ class _ClassPart:
                 usable = [each for each in self._workarounds if each not in self._left_out]
                 return (yield from self._run(usable, self.request))
             except _SkippedError as error:
-                if not (yield from self.server.read_class_again()):
+                was_stale = yield from self.server.read_class_again()
+                if not was_stale:
                     self._left_out.add(error.workaround)
                     self.server.skipped[error.workaround.name] = str(error)
 
@@ -219,10 +229,13 @@ class _ClassPart:
 
         This avoids a duplicate request when the chain starts again after a failed lookup.
         """
-        last = self._last
-        if last is None or (last[0].arguments, last[0].hidden) != (request.arguments, request.hidden):
-            last = self._last = request, (yield from rows_of(request))
-        return last[1]
+        if self._last is not None:
+            previous, previous_rows = self._last
+            if (previous.arguments, previous.hidden) == (request.arguments, request.hidden):
+                return previous_rows
+        rows = yield from rows_of(request)
+        self._last = request, rows
+        return rows
 
     def _run_one(
         self, workaround: Workaround, request: ClassRequest, later: Sequence[type[Workaround]]
@@ -273,7 +286,7 @@ def _answer(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonOb
     if answer.get("errors") and not (answer.get("data") and query.is_paid()):
         is_worth_repeating = False
         for part in parts:
-            is_worth_repeating |= yield from part.server.reconsider()
+            is_worth_repeating |= yield from part.server.prepare_retry()
         if is_worth_repeating:
             answer = yield from _attempt(query, parts)
     return answer
@@ -284,7 +297,8 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     flows = [part.flow() for part in parts]
     requests: list[ClassRequest] = []
     for flow in flows:
-        requests.append(cast("ClassRequest", (yield from _until_request(flow))))  # noqa: PERF401
+        first_request = yield from _until_request(flow)
+        requests.append(cast("ClassRequest", first_request))
     answer: JsonObject = yield _with_requests(query, requests)
     for part, flow in zip(parts, flows, strict=True):
         root_key, key = part.path
@@ -317,15 +331,18 @@ def _finish(
     Return (the final rows without hidden fields, []), or (None, errors) if a follow-up request fails.
     """
     root_key, key = part.path
-    while isinstance(following := (yield from _until_request(flow, rows)), ClassRequest):
+    following = yield from _until_request(flow, rows)
+    while isinstance(following, ClassRequest):
         alias = None if root_key == following.kind else root_key
         root = field_node(following.kind, [following.node()], alias=alias)
         answer: JsonObject = yield query.with_roots([root], " and ".join(following.reasons) or "a failed look-up")
         if answer.get("errors"):
             return None, listed(answer["errors"])
         rows = listed(section(answer.get("data"), root_key).get(key))
+        following = yield from _until_request(flow, rows)
     objects = [row for row in following if is_object(row)]
-    for name in {name for row in objects[:1] for name in row if name.startswith(HIDDEN)}:
+    hidden_keys = {name for row in objects[:1] for name in row if name.startswith(HIDDEN)}
+    for name in hidden_keys:
         for row in objects:
             row.pop(name, None)
     return following, []

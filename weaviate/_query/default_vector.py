@@ -67,25 +67,28 @@ class _VectorQuery:
 
     def answer(self) -> StageFlow[JsonObject]:
         """Send the query, and send it again if the assumption about which classes use `default` was wrong."""
-        known: set[str] = set()
+        assumed: set[str] = set()  # the classes that seem to have only the vector `default`
         for name in dict.fromkeys(name for name, _ in self._places):
-            recalled = self._catalog.recall(name)
+            cached = self._catalog.recall(name)
             # A query that calls a paid model can't be sent twice, so the class definition is needed first.
-            definition = (yield from self._catalog.recent_class(name)) if self._is_paid else recalled.value
-            known |= {name} if has_only_default_vector(definition) else set()
-        answer = yield from self._ask(known)
-        unsure = known if answer.get("errors") else self._without_vectors(answer) - known
-        found = known - unsure
+            definition = (yield from self._catalog.recent_class(name)) if self._is_paid else cached.value
+            if has_only_default_vector(definition):
+                assumed.add(name)
+        answer = yield from self._ask(assumed)
+        unsure = assumed if answer.get("errors") else self._without_vectors(answer) - assumed
+        found = assumed - unsure
         for name in sorted(unsure):
             definition = yield from self._catalog.recent_class(name, fresh=True)
             # A user may be allowed to read objects, but not the class definition. Then try the opposite of the first
             # attempt.
-            is_default = has_only_default_vector(definition) if definition else name not in known
-            found |= {name} if is_default else set()
-        if found == known or (self._is_paid and not answer.get("errors")):
+            is_default = has_only_default_vector(definition) if definition else name not in assumed
+            if is_default:
+                found.add(name)
+        if found == assumed or (self._is_paid and not answer.get("errors")):
             return answer
         second = yield from self._ask(found)
-        return answer if second.get("errors") and not answer.get("errors") else second
+        only_second_failed = second.get("errors") and not answer.get("errors")
+        return answer if only_second_failed else second
 
     def _ask(self, classes: Collection[str]) -> StageFlow[JsonObject]:
         """Send the query, and fill `vector` from the named vector `default` for the given classes."""
@@ -115,12 +118,15 @@ class _VectorQuery:
             vectors = (owner.get(last) for owner in objects_at(section(answer, "data"), keys))
             gaps = [vector is None or not len(vector) for vector in vectors]
             is_reference = len(keys) > 3
-            found |= {name} if any(gaps) and (is_reference or all(gaps)) else set()
+            if any(gaps) and (is_reference or all(gaps)):
+                found.add(name)
         return found
 
 
 def _vectors(node: FieldNode) -> list[FieldNode]:
-    return [each for each in fields_of(node) if each.name.value == "vector"] if node.name.value == "_additional" else []
+    if node.name.value != "_additional":
+        return []
+    return [each for each in fields_of(node) if each.name.value == "vector"]
 
 
 def _places(node: FieldNode | InlineFragmentNode, class_name: str, keys: KeyPath) -> Iterator[tuple[str, KeyPath]]:

@@ -79,14 +79,18 @@ class LaterModules:
     def __init__(self, query: SelectedField) -> None:
         self._query = query
         (self._additional,) = _additional(query)
-        first, self._later = [UUID], [UUID]
+        first = [UUID]
+        self._later = [UUID]
         for field in self._additional.fields:
             if field.name == "rerank":
                 self._later.append(selecting(field, [*field.fields, _SCORE]))
             elif field.name == "generate" and field.arguments:
                 for name, value in with_shared_settings(field.arguments).items():
                     part = replace(field, arguments={name: value})
-                    (self._later if name == "singleResult" else first).append(part)
+                    if name == "singleResult":
+                        self._later.append(part)
+                    else:
+                        first.append(part)
             else:
                 first.append(field)
         others = [field for field in query.fields if field.name != "_additional"]
@@ -130,9 +134,11 @@ class LaterModules:
             order = sorted((-row[key][name][0].pop(_SCORE.key), place) for place, row in enumerate(joined))
             joined = [joined[place] for _, place in order]
         if self._grouped is not None and grouped and joined:
-            first, task = joined[0][key], self._grouped
-            own = [item.key for item in task.fields if item.name in {"error", "groupedResult"}]
-            first[task.key] = (first[task.key] or grouped) | {k: grouped[k] for k in own if grouped[k] is not None}
+            first = joined[0][key]
+            task = self._grouped
+            task_keys = [item.key for item in task.fields if item.name in {"error", "groupedResult"}]
+            generated = first[task.key] or grouped
+            first[task.key] = generated | {name: grouped[name] for name in task_keys if grouped[name] is not None}
         return joined
 
 
@@ -143,7 +149,7 @@ _Rows: TypeAlias = "list[JsonObject] | None"
 
 _REASON = "a search within a distance, or its modules"
 
-_ON_ALL = frozenset({"autocut", "group", "groupBy"})
+_WHOLE_RESULT_ARGUMENTS = frozenset({"autocut", "group", "groupBy"})
 """The arguments that work on the whole result. They need the number of objects within the distance as the limit."""
 
 _ONLY_UUIDS = Selection((SelectedField("_additional", "_additional", {}, Selection((UUID,))),))
@@ -186,7 +192,7 @@ def with_whole_distance(query: StagedQuery) -> StageFlow[JsonObject] | None:
         roots = selected_fields(query.ast(), {}, query.operation_name).of_any().fields
         gets = [(root, field) for root in roots if root.name == "Get" for field in root.fields]
         searches = [
-            _Search(root, field, query)
+            _DistanceSearch(root, field, query)
             for root, field in gets
             if has_threshold(field.arguments) or runs_for_candidates(field, connection.apis.release)
         ]
@@ -203,20 +209,20 @@ def _may_take_several_requests(text: str) -> bool:
 
 
 def _answer_whole(
-    query: StagedQuery, roots: tuple[SelectedField, ...], searches: list[_Search]
+    query: StagedQuery, roots: tuple[SelectedField, ...], searches: list[_DistanceSearch]
 ) -> StageFlow[JsonObject]:
     """Answer a document that contains `searches`, over GraphQL.
 
     Each follow-up request is for a single class, so that the modules of the other classes don't run again.
     """
     answer: JsonObject = {"data": {}}
-    apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
+    apart = {(search.root.key, search.field.key) for search in searches if search.is_sent_separately}
     if not apart:
         answer = yield query
     elif rest := without_queries(roots, apart):
         answer = yield query.with_roots([*map(node_of, rest)], _REASON)
     # All searches come before their modules, because an unknown name in one of them discards the whole answer.
-    for step in (_Search.find, _Search.run_modules):
+    for step in (_DistanceSearch.find, _DistanceSearch.run_modules):
         for search in searches:
             if is_object(answer.get("data")):
                 answer = yield from search.update(answer, step)
@@ -232,11 +238,11 @@ def without_queries(roots: Iterable[SelectedField], keys: set[tuple[str, str]]) 
     return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
 
 
-class _Search:
+class _DistanceSearch:
     """A search of one class that may need several requests.
 
-    `is_apart` is True if the search must be left out of the first request, because the query as written would waste
-    calls to a model.
+    `is_sent_separately` is True if the search must be left out of the first request, because the query as written would
+    waste calls to a model.
     """
 
     def __init__(self, root: SelectedField, field: SelectedField, query: StagedQuery) -> None:
@@ -251,15 +257,19 @@ class _Search:
         self._later = LaterModules(field) if release >= (1, 21) and LaterModules.fits(field) else None
         self._search = field if self._later is None else self._later.search
         is_paid = bool(paid_fields(self._search))
-        on_all = not _ON_ALL.isdisjoint(field.arguments) or bool(self._offset and "sort" in field.arguments)
-        self._needs_count = self._is_open and (is_paid or on_all)
+        needs_whole_result = not _WHOLE_RESULT_ARGUMENTS.isdisjoint(field.arguments) or bool(
+            self._offset and "sort" in field.arguments
+        )
+        self._needs_count = self._is_open and (is_paid or needs_whole_result)
         is_counted_first = self._needs_count and (is_paid or needs_embedding(field.arguments))
-        self.is_apart = self._later is not None or is_counted_first
+        self.is_sent_separately = self._later is not None or is_counted_first
 
-    def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], StageFlow[_Rows]]) -> StageFlow[JsonObject]:
+    def update(
+        self, answer: JsonObject, step: Callable[[_DistanceSearch, _Rows], StageFlow[_Rows]]
+    ) -> StageFlow[JsonObject]:
         """Run `step` on the rows of this search, and return `answer` with the new rows or with the step's errors."""
         rows = section(answer["data"], self.root.key).get(self.field.key)
-        if not self.is_apart and (rows is None or not self._is_open):
+        if not self.is_sent_separately and (rows is None or not self._is_open):
             return answer
         try:
             rows = yield from step(self, rows)
@@ -271,19 +281,28 @@ class _Search:
         """Return the rows with the results of the modules that the search left out."""
         if not rows or self._later is None or not self._later.has_uuids(rows):
             return rows
-        return self._later.joined(rows, (yield from self._rows(self._later.query_for(rows))))
+        results = yield from self._rows(self._later.query_for(rows))
+        return self._later.joined(rows, results)
 
     def find(self, first: _Rows) -> StageFlow[list[JsonObject]]:
         """Return all rows of the search. `first` has the rows of the query as written, or None if it was not sent."""
         search = self._search
         if self._needs_count and (first != [] or self._offset):
-            kept = {key: value for key, value in search.arguments.items() if key not in _ON_ALL | {"offset", "sort"}}
-            count = len((yield from self._all(replace(search, arguments=kept, selection=_ONLY_UUIDS), None)))
+            kept = {
+                key: value
+                for key, value in search.arguments.items()
+                if key not in _WHOLE_RESULT_ARGUMENTS | {"offset", "sort"}
+            }
+            uuid_search = replace(search, arguments=kept, selection=_ONLY_UUIDS)
+            within_distance = yield from self._all(uuid_search, None)
+            count = len(within_distance)
             if count >= FIRST_STEP and count > self._offset:
                 return (yield from self._rows(search, limit=count - self._offset))
         elif self._is_open and (first is None or len(first) + self._offset >= FIRST_STEP):
             return (yield from self._all(search, first))
-        return (yield from self._rows(search)) if first is None else first
+        if first is None:
+            return (yield from self._rows(search))
+        return first
 
     def _all(self, field: SelectedField, first: _Rows) -> StageFlow[list[JsonObject]]:
         """Repeat a search with growing limits until it returns fewer rows than the limit, and return those rows.
@@ -291,7 +310,8 @@ class _Search:
         If the rows fill the highest limit that the server accepts, warn that the results are cut off.
         """
         offset: int = field.arguments.get("offset") or 0
-        rows, was_refused = first or [], False
+        rows = first or []
+        was_rejected = False
         total = FIRST_STEP_WITH_EMBEDDING + offset if first is None else max(MOST_RESULTS, len(rows) + offset + 1)
         while total > len(rows) + offset:
             try:
@@ -300,11 +320,12 @@ class _Search:
                 lower = lower_limit(total, failed.answer["errors"])
                 if lower is None or (lower <= offset and first is None):
                     raise
-                total, was_refused = lower, True
+                total = lower
+                was_rejected = True
                 continue
             if len(rows) + offset < total:
                 return rows
-            if not was_refused:
+            if not was_rejected:
                 total = MOST_RESULTS if total < MOST_RESULTS else total * 10
         Warnings.results_cut_off(len(rows) + offset)
         return rows

@@ -46,7 +46,9 @@ def post(query: StagedQuery) -> Flow[JsonObject]:
     """
     apis = query.context.connection.apis
     request = post_graphql(query, query.operation_name)
-    response = yield from request if query.spending is None else query.spending.watch(request)
+    if query.paid_calls is not None:
+        request = query.paid_calls.watch(request)
+    response = yield from request
     reason = graphql_refusal(response)
     if reason is not None or response.status_code == 200:
         apis.saw_graphql(is_on=reason is None)
@@ -71,7 +73,8 @@ def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
     if not failed:
         return answer
     paths = {tuple(error["path"]) for error in failed}
-    second = yield query.with_document(visit(query.ast(), _FailedFields(paths, classes)), "a filter on an alias")
+    failed_parts = visit(query.ast(), _FailedFields(paths, classes))
+    second = yield query.with_document(failed_parts, "a filter on an alias")
     for root, key in paths:
         answer["data"][root][key] = section(section(second, "data"), root).get(key)
     errors = [error for error in errors if error not in failed] + list(second.get("errors") or ())
@@ -140,7 +143,9 @@ def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
         changed = visit(query.ast(), _ModulesLast())
     except INVALID_QUERY:
         return None
-    return None if changed is query.ast() else answer_to(query.with_document(changed, "a reference after a module"))
+    if changed is query.ast():
+        return None
+    return answer_to(query.with_document(changed, "a reference after a module"))
 
 
 class _ModulesLast(Visitor):

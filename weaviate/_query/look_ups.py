@@ -34,7 +34,7 @@ UUID = "_additional{id}"
 FEW = 1000
 """The number of objects that a server reads in a few milliseconds."""
 
-_SLOW_FROM = 20_000
+_SLOW_WARNING_THRESHOLD = 20_000
 """The user gets a warning if a workaround makes the server read at least this number of objects."""
 
 _WITH_SUBFIELDS = frozenset({"geoCoordinates", "object", "object[]", "phoneNumber"})
@@ -60,10 +60,10 @@ class LookUps:
         self._catalog = query.context.catalog
         self._class_name = class_name
         self._tenant = tenant
-        self._may_remember = kind != "Write"
+        self._may_use_cache = kind != "Write"
         self._is_job = kind in {"Read", "Write"}
         self._definition: JsonObject | LookUpError | None = None
-        self._is_remembered = False
+        self._is_cached = False
         self._has_guessed = False
         self._may_guess = True
 
@@ -79,11 +79,12 @@ class LookUps:
         The cache is bypassed if `fresh` is set, if the request is a write, or if the cached definition seems stale, for
         example because it lacks one of the `needed` properties.
         """
-        if self._definition is None and self._may_remember:
-            known = self._catalog.recall(self._class_name)
-            if known.is_current:
-                self._definition, self._is_remembered = known.value, True
-        if self._definition is None or (self._is_remembered and (fresh or self._seems_outdated(needed))):
+        if self._definition is None and self._may_use_cache:
+            cached = self._catalog.recall(self._class_name)
+            if cached.is_current:
+                self._definition = cached.value
+                self._is_cached = True
+        if self._definition is None or (self._is_cached and (fresh or self._seems_outdated(needed))):
             yield from self._read_definition()
         if not isinstance(self._definition, dict):
             raise LookUpError(str(self._definition))
@@ -114,21 +115,24 @@ class LookUps:
         cached "one" is checked again: another program may have recreated the class with more shards, and no answer
         would show that.
         """
-        if has_several_shards((yield from self.definition())):
+        definition = yield from self.definition()
+        if has_several_shards(definition):
             return True
-        return has_several_shards((yield from self.definition(fresh=True)))
+        definition = yield from self.definition(fresh=True)
+        return has_several_shards(definition)
 
     def selectable(self, names: Iterable[str]) -> StageFlow[list[str]]:
         """Return the subset of `names` that a query can select without subfields. Never raises `LookUpError`.
 
-        Until `reconsider` is called, this method guesses that all plain property names qualify, which saves a request.
-        If the guess is wrong, the server rejects the query before it searches.
+        Until `prepare_retry` is called, this method guesses that all plain property names qualify, which saves a
+        request. If the guess is wrong, the server rejects the query before it searches.
         """
         names = [name for name in names if is_name(name) and name not in METADATA]
         if self._may_guess or not names:
             self._has_guessed = self._has_guessed or bool(names)
             return names
-        known = properties_by_name((yield from self.definition_if_known(*names)))
+        definition = yield from self.definition_if_known(*names)
+        known = properties_by_name(definition)
         data_types = {name: known[name]["dataType"][0] for name in names if name in known}
         return [name for name, kind in data_types.items() if kind[0].islower() and kind not in _WITH_SUBFIELDS]
 
@@ -137,13 +141,13 @@ class LookUps:
 
         Never raises `LookUpError`.
         """
-        if not self._is_remembered:
+        if not self._is_cached:
             return False
-        remembered = self._definition
+        cached = self._definition
         yield from self._read_definition()
-        return self._definition != remembered
+        return self._definition != cached
 
-    def reconsider(self) -> StageFlow[bool]:
+    def prepare_retry(self) -> StageFlow[bool]:
         """Stop guessing and reload a cached class definition, after a query has returned errors.
 
         Return True if the workarounds may now build a different request, so that a retry is worthwhile.
@@ -160,7 +164,7 @@ class LookUps:
         return lacks_property or has_tenants(definition) != bool(self._tenant)
 
     def _read_definition(self) -> StageFlow[None]:
-        self._is_remembered = False
+        self._is_cached = False
         look_up = self._catalog.learn(self._class_name, find_class(self._class_name, from_leader=False))
         try:
             found = yield from look_up
@@ -200,11 +204,12 @@ class LookUps:
         stops reading after that number of matches.
         """
         try:
-            return bool((yield from self.rows(UUID, where=where, sort=sort and [sort], offset=number, limit=1)))
+            rows = yield from self.rows(UUID, where=where, sort=sort and [sort], offset=number, limit=1)
         except LookUpError as error:
             if lower_limit(number + 1, error) is None:
                 raise
             return False
+        return bool(rows)
 
     def count(self, where: JsonObject | None = None, **arguments: Any) -> StageFlow[int]:
         """Return the number of matches of a filter, including expired objects. The server reads every match."""
@@ -218,8 +223,10 @@ class LookUps:
         cached result may be stale, so above `FEW` the caller must use a method that is correct for any count.
         """
         key = "many", self._class_name, self._tenant, subject
-        if subject is not None and self._may_remember and (known := self._catalog.recall(key)).is_current:
-            return int(known.value)
+        if subject is not None and self._may_use_cache:
+            cached = self._catalog.recall(key)
+            if cached.is_current:
+                return int(cached.value)
         number = yield from self.count(where)
         # After a restart, negated filters also count deleted objects, until an unsorted query has come across them. An
         # unsorted query also discards an object that is being written at that moment. So it is sent only if the count
@@ -227,7 +234,8 @@ class LookUps:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L283
         if number > FEW:
             rows, limit = yield from self.first_rows(UUID, FEW, where=where)
-            number = number if len(rows) == limit else (yield from self.count(where))
+            if len(rows) != limit:
+                number = yield from self.count(where)
         if subject is not None and number > FEW:
             self._catalog.keep(key, number)
         return number
@@ -238,12 +246,16 @@ class LookUps:
         True is cached under the key `subject`, so use this method only for filters that no later write can make match.
         """
         key = "empty", self._class_name, self._tenant, subject
-        if self._may_remember and self._catalog.recall(key).is_current:
+        if self._may_use_cache and self._catalog.recall(key).is_current:
             return True
-        if (yield from self.rows(UUID, where=where, limit=1)):
+        rows = yield from self.rows(UUID, where=where, limit=1)
+        if rows:
             return False
-        if expiry_filter((yield from self.definition())) and (yield from self.count(where)):
-            return False
+        definition = yield from self.definition()
+        if expiry_filter(definition):
+            expired = yield from self.count(where)
+            if expired:
+                return False
         self._catalog.keep(key, value=True)
         return True
 
@@ -298,7 +310,7 @@ class LookUps:
             except LookUpError:
                 # The count is only needed for the warning, so the query continues.
                 return
-        if number >= _SLOW_FROM:
+        if number >= _SLOW_WARNING_THRESHOLD:
             self._catalog.warned.add(warning)
             Warnings.slow_workaround(self.reason, self._class_name, number, remedy)
 

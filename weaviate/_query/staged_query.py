@@ -61,7 +61,7 @@ class QueryContext:
     names: KnownNames
 
 
-class Spending:
+class PaidCallTracker:
     """Tracks whether a query may already have called a paid model. If so, the query must not be sent again."""
 
     has_paid = False
@@ -71,10 +71,12 @@ class Spending:
         return intercept(flow, self._send)
 
     def _send(self, step: FlowStep) -> Flow[Response]:
-        before = self.has_paid or isinstance(step, Concurrent)  # only generations run concurrently
-        self.has_paid = before or (isinstance(step, Operation) and is_paid(step))
+        # Only calls to a generative model run concurrently, so a concurrent step always counts as paid.
+        counts_as_paid = self.has_paid or isinstance(step, Concurrent)
+        # Set the flag before sending, because the request may raise after the model has run.
+        self.has_paid = counts_as_paid or (isinstance(step, Operation) and is_paid(step))
         response = yield step
-        self.has_paid = before or (self.has_paid and may_have_run(response))
+        self.has_paid = counts_as_paid or (self.has_paid and may_have_run(response))
         return response
 
 
@@ -86,7 +88,7 @@ class StagedQuery:
         self.context = context
         self.written_text = source.build() if isinstance(source, (QueryDocument, QueryText)) else None
         """The query text, if the user wrote it. None for a builder's query, which has no variables or fragments."""
-        self.spending: Spending | None = None
+        self.paid_calls: PaidCallTracker | None = None
         self._source = source
         self._text = self.written_text
         self._document: DocumentNode | None = None
@@ -124,27 +126,28 @@ class StagedQuery:
         """Return True if a module may call a model for the query: to embed a search, to rerank or to generate."""
         queries = [node for _, node in self.classes()]
         names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
-        return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
+        may_embed = any(name.startswith(("ask", "hybrid", "near")) for name in names)
+        return may_embed or any(map(calls_models, queries))
 
     def with_roots(self, roots: Sequence[FieldNode], reason: str) -> StagedQuery:
         """Return a new query with the given root fields, for a workaround to send. `reason` is for the debug log.
 
-        The new query shares the context and the `spending` of this query.
+        The new query shares the context and the `paid_calls` of this query.
         """
         document = query_document(*roots)
         log_workaround(document, reason, self.context.connection)
         derived = StagedQuery(_PlainDocument(document), None, self.context)
-        derived.spending = self.spending
+        derived.paid_calls = self.paid_calls
         return derived
 
     def with_document(self, document: DocumentNode, reason: str) -> StagedQuery:
         """Return a new query for a changed copy of the whole document, including its fragments and operations.
 
-        `reason` is for the debug log. The new query shares the context and the `spending` of this query.
+        `reason` is for the debug log. The new query shares the context and the `paid_calls` of this query.
         """
         log_workaround(document, reason, self.context.connection)
         derived = StagedQuery(QueryDocument(document), self.operation_name, self.context)
-        derived.spending = self.spending
+        derived.paid_calls = self.paid_calls
         return derived
 
 
@@ -192,7 +195,7 @@ def answered_by(stages: Sequence[Stage], flow: StageFlow[T]) -> Flow[T]:
 # The debug log. Values are the users' data, so they appear only with `Config(trace_queries=True)`.
 
 
-_WITHOUT_DATA = frozenset({"limit", "objectLimit", "offset", "operator", "path", "sort", "valueBoolean"})
+_UNMASKED_KEYS = frozenset({"limit", "objectLimit", "offset", "operator", "path", "sort", "valueBoolean"})
 
 
 def log_workaround(document: DocumentNode, reason: str, connection: BaseConnection) -> None:
@@ -204,7 +207,7 @@ def log_workaround(document: DocumentNode, reason: str, connection: BaseConnecti
 
 class _ValueMask(Visitor):
     def enter_argument(self, node: ArgumentNode | ObjectFieldNode, *_: object) -> object:
-        if node.name.value in _WITHOUT_DATA or isinstance(node.value, EnumValueNode):
+        if node.name.value in _UNMASKED_KEYS or isinstance(node.value, EnumValueNode):
             return self.SKIP
         if node.name.value == "operands" or isinstance(node.value, ObjectValueNode):
             return None

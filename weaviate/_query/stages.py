@@ -142,7 +142,7 @@ class QueryApi:
 
     def read_filter(self, name: str, tenant: str | None, where: JsonObject) -> Flow[RightFilter]:
         """Apply the workarounds to the filter of an iteration or an export of the class `name`."""
-        return self._right_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
+        return self._rewrite_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
 
     def write_filter(
         self,
@@ -163,16 +163,17 @@ class QueryApi:
         if among is not None:
             where = combined("And", where, by_uuids(among))
         arguments = {"where": where, "tenant": tenant}
-        return self._right_filter(ClassRequest("Write", field_node(name), arguments, among=among, checks_texts=warns))
+        return self._rewrite_filter(ClassRequest("Write", field_node(name), arguments, among=among, checks_texts=warns))
 
-    def _right_filter(self, request: ClassRequest) -> Flow[RightFilter]:
+    def _rewrite_filter(self, request: ClassRequest) -> Flow[RightFilter]:
         if not FOR_EACH_CLASS.applies_to_filter(request.kind, request.where, self._connection):
             return RightFilter(request.where)
         # Lookups get the connection and the catalog from a query, so an empty query stands in.
         no_query = StagedQuery(QueryText(""), None, self._context)
-        flow = FOR_EACH_CLASS.right_filter(no_query, request.changed(where=with_enum_names(request.where)))
-        right, warning = yield from answered_by(self._stages_after_workarounds, flow)
-        return RightFilter(right.where if right.reasons else request.where, right.is_provisional, warning)
+        flow = FOR_EACH_CLASS.rewrite_filter(no_query, request.changed(where=with_enum_names(request.where)))
+        rewritten, warning = yield from answered_by(self._stages_after_workarounds, flow)
+        where = rewritten.where if rewritten.reasons else request.where
+        return RightFilter(where, rewritten.is_provisional, warning)
 
     # Queries for jobs. They raise `WeaviateGraphQLError` if a query fails. `as_written` skips the workarounds for the
     # class, because the caller knows that the filter needs none.
@@ -203,24 +204,27 @@ class QueryApi:
         level.
         """
         found: set[str] = set()
-        while some := list(uuids[: self._uuids_at_once]):
-            query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(some))
+        while chunk := list(uuids[: self._uuids_at_once]):
+            query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(chunk))
             if level:
                 query.with_additional("isConsistent").with_consistency_level(level)
             try:
-                rows = yield from self._rows(query.with_limit(len(some)), tenant, as_written=True)
+                rows = yield from self._rows(query.with_limit(len(chunk)), tenant, as_written=True)
             except WeaviateGraphQLError as error:
-                if (lower := lower_limit(len(some), error)) is None:
+                if (lower := lower_limit(len(chunk), error)) is None:
                     raise
                 self._uuids_at_once = lower
             else:
                 found.update(uuids_of(row for row in rows if not level or row["_additional"]["isConsistent"]))
-                uuids = uuids[len(some) :]
+                uuids = uuids[len(chunk) :]
         return found
 
     def _rows(self, query: ClassQuery[Any], tenant: str | None, *, as_written: bool) -> Flow[list[JsonObject]]:
-        staged = StagedQuery(query if tenant is None else query.with_tenant(tenant), None, self._context)
-        answer = yield from run_stages(self._stages_after_workarounds if as_written else self._stages, staged)
+        if tenant is not None:
+            query = query.with_tenant(tenant)
+        staged = StagedQuery(query, None, self._context)
+        stages = self._stages_after_workarounds if as_written else self._stages
+        answer = yield from run_stages(stages, staged)
         if answer.get("errors") or not answer.get("data"):
             raise WeaviateGraphQLError(answer.get("errors") or [{"message": "no data"}], answer.get("data"))
         return [row for root in answer["data"].values() for rows in root.values() for row in rows]

@@ -127,10 +127,6 @@ class SelectedField:
         return () if self.selection is None else self.selection.of_any().fields
 
 
-Field = SelectedField
-"""An alias of `SelectedField`, which `weaviate._query` and `weaviate.gateway` import."""
-
-
 def select(fields: Iterable[SelectedField], type_name: str, value_of: Callable[[SelectedField], Any]) -> JsonObject:
     """Build an object of the answer: a dict that maps the key of each field to `value_of(field)`.
 

@@ -43,7 +43,7 @@ class GeoFilter(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         is_negated_write = request.kind == "Write" and any(is_negated for _, is_negated in _areas(request))
         try:
-            where = yield from self._right_filter(request)
+            where = yield from self._rewrite_filter(request)
         except LookUpError as error:
             if is_negated_write:  # the plain request could delete the objects inside the area
                 raise QueryValueError(
@@ -52,7 +52,7 @@ class GeoFilter(Workaround):
             raise
         return (yield from rows_of(request.changed(where=where)))
 
-    def _right_filter(self, request: ClassRequest) -> StageFlow[JsonObject]:
+    def _rewrite_filter(self, request: ClassRequest) -> StageFlow[JsonObject]:
         replacements: list[tuple[JsonObject, JsonObject]] = []
         excluded: list[tuple[JsonObject, bool]] = []
         for area, is_negated in _areas(request):
@@ -72,7 +72,7 @@ class GeoFilter(Workaround):
         where: JsonObject = replaced(request.where, replacements)
         for area, may_be_cut_off in excluded:
             outside = combined("And", where, combined("Not", replaced(area, replacements)))
-            yield from self._refuse_matches_inside(outside, area, may_be_cut_off=may_be_cut_off)
+            yield from self._raise_if_matches_inside(outside, area, may_be_cut_off=may_be_cut_off)
         return where
 
     def _still_inside(self, area: JsonObject, uuids: list[str]) -> StageFlow[list[str]]:
@@ -90,13 +90,19 @@ class GeoFilter(Workaround):
         """
         if self.server.has(server_faults.GEO_FILTER):
             return True
-        if request.kind != "Aggregate" or (yield from self.server.count(area)) == found:
+        if request.kind != "Aggregate":
             return False
+        counted = yield from self.server.count(area)
+        if counted == found:
+            return False
+        definition = yield from self.server.definition()
         # With a time to live, the numbers may differ without a bug: a search hides expired objects, and a count
         # includes them.
-        return not expiry_filter((yield from self.server.definition()))
+        return not expiry_filter(definition)
 
-    def _refuse_matches_inside(self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool) -> StageFlow[None]:
+    def _raise_if_matches_inside(
+        self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool
+    ) -> StageFlow[None]:
         """Raise `QueryValueError` if the filter `outside` matches an object whose coordinates are inside `area`.
 
         Also raise if the search of the area `may_be_cut_off` and there are too many matches to check. The check is

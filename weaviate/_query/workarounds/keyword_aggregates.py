@@ -84,7 +84,8 @@ def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[i
 
 
 def _operator(given: JsonObject) -> str:
-    operator, minimum = given.get("operator") or "Or", given.get("minimumOrTokensMatch") or 0
+    operator = given.get("operator") or "Or"
+    minimum = given.get("minimumOrTokensMatch") or 0
     if operator == "Or" and minimum > 1:
         raise QueryValueError(
             f"minimumOrTokensMatch is {minimum}: an aggregate finds keywords by a filter, which matches any of the"
@@ -119,17 +120,18 @@ def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[i
     Stopwords are dropped only if the tokenization is `word`.
     """
     if release < _FIRST_WITH_TOKENS:
-        return _own_words(text, item, definition)
+        return _tokenize_locally(text, item, definition)
     # The endpoint drops stopwords from "query" for every tokenization, unlike the search:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_tokenize.go#L229-L238
     tokens = yield from _tokens(text, item, definition)
-    words: list[str] = list(
-        filter(None, dict.fromkeys(tokens["query" if item["tokenization"] == "word" else "indexed"] or ()))
-    )
+    key = "query" if item["tokenization"] == "word" else "indexed"
+    words: list[str] = [token for token in dict.fromkeys(tokens[key] or ()) if token]
     # A filter tokenizes its values again, and a dictionary-based tokenizer may split a word differently out of context.
     if item["tokenization"] not in TOKENIZERS:
         for word in words:
-            if (parts := (yield from _tokens(word, item, definition))["indexed"]) != [word]:
+            word_tokens = yield from _tokens(word, item, definition)
+            parts = word_tokens["indexed"]
+            if parts != [word]:
                 raise QueryValueError(
                     f"an aggregate finds keywords by a filter, and the tokenization {item['tokenization']} of"
                     f" {item['name']} would split {word!r} into {parts} there. Count the results of query.get"
@@ -142,10 +144,11 @@ def _tokens(text: str, item: JsonObject, definition: JsonObject) -> Flow[Any]:
         definition["class"], item["name"], body={"text": text}
     )
     context = f"Get the tokens for {definition['class']}.{item['name']}"
-    return decode_object(expect((yield operation), context, 200), context)
+    response = yield operation
+    return decode_object(expect(response, context, 200), context)
 
 
-def _own_words(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
+def _tokenize_locally(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
     """Tokenize a search text in the client, for a server that has no tokenize endpoint.
 
     Raises `ServerTooOldError` if a filter on that server can't match what the search would find.

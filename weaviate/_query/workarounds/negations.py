@@ -106,31 +106,39 @@ class NegatedCount(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         rows = yield from rows_of(request)
         places = [(row[meta], key) for row in rows for meta, key in _count_keys(request) if row.get(meta)]
-        if counted := max((owner.get(key) or 0 for owner, key in places), default=0):
-            living = yield from self._count_living(request, counted)
+        counted = max((owner.get(key) or 0 for owner, key in places), default=0)
+        if counted:
+            existing = yield from self._count_existing(request, counted)
             for owner, key in places:
-                owner[key] = living
+                owner[key] = existing
         return rows
 
-    def _count_living(self, request: ClassRequest, counted: int) -> StageFlow[int]:
+    def _count_existing(self, request: ClassRequest, counted: int) -> StageFlow[int]:
         """Return the number of matches that really exist. `counted` is the server's count, which may be too high."""
-        server, where = self.server, request.where
-        if counted <= MOST_RESULTS and (yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))):
-            return counted
+        server = self.server
+        where = request.where
+        if counted <= MOST_RESULTS:
+            all_exist = yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))
+            if all_exist:
+                return counted
         if _has_added_uuids(request) and counted <= MOST_RESULTS:
             rows = yield from server.all_rows(UUID, where, counted)
-            if rows is not None and not expiry_filter((yield from server.definition())):
-                return len({*uuids_of(rows)})
+            if rows is not None:
+                definition = yield from server.definition()
+                if not expiry_filter(definition):
+                    return len({*uuids_of(rows)})
         if not _may_be_negative(where):
             return counted
         others = yield from server.count(combined("Not", where))
         if others > 10 * counted:
             yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
         # Writes may happen between the counts. The server's own count is never too low, so it is an upper bound.
-        living = max(0, (yield from server.count()) - others)
-        if living >= counted or not _is_negative(where, (yield from self._negated_by_list(where))):
+        class_size = yield from server.count()
+        existing = max(0, class_size - others)
+        if existing >= counted:
             return counted
-        return living
+        negated_by_list = yield from self._negated_by_list(where)
+        return existing if _is_negative(where, negated_by_list) else counted
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
         """Return the negated paths of a filter that the server evaluates with its list of all objects.
@@ -142,7 +150,8 @@ class NegatedCount(Workaround):
         names = {path for path in paths if path and "." not in path}
         if names <= METADATA:
             return names
-        properties = properties_by_name((yield from self.server.definition(fresh=True)))
+        definition = yield from self.server.definition(fresh=True)
+        properties = properties_by_name(definition)
         by_range_index = {
             name
             for name, item in properties.items()

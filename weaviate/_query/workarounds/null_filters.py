@@ -68,19 +68,21 @@ class NullFilter(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         checked = _checkable(request)
-        repaired = yield from self._repaired(request, checked)
-        if not (repaired.is_provisional and checked):
-            return (yield from rows_of(repaired))
-        repaired = repaired.selecting(property_of(clause) or "" for clause in checked)
-        rows = yield from rows_of(repaired)
-        right = _matching(rows, repaired, checked)
+        rewritten = yield from self._rewrite(request, checked)
+        if not (rewritten.is_provisional and checked):
+            return (yield from rows_of(rewritten))
+        rewritten = rewritten.selecting(property_of(clause) or "" for clause in checked)
+        rows = yield from rows_of(rewritten)
+        matching = _matching(rows, rewritten, checked)
         # With an offset, the page stays short. Another filter would shift it against the other pages.
-        if len(right) == len(rows) or not request.is_repeatable or "offset" in request.arguments:
-            return right
-        exact = replace((yield from self._repaired(request, [])), hidden=repaired.hidden)
-        return _matching((yield from rows_of(exact)), exact, checked)
+        if len(matching) == len(rows) or not request.is_repeatable or "offset" in request.arguments:
+            return matching
+        exact = yield from self._rewrite(request, [])
+        exact = replace(exact, hidden=rewritten.hidden)
+        rows = yield from rows_of(exact)
+        return _matching(rows, exact, checked)
 
-    def _repaired(self, request: ClassRequest, checked: Sequence[JsonObject]) -> StageFlow[ClassRequest]:
+    def _rewrite(self, request: ClassRequest, checked: Sequence[JsonObject]) -> StageFlow[ClassRequest]:
         """Return the request with its IsNull conditions rewritten.
 
         The conditions in `checked` may match too many objects, because the caller checks the rows against them.
@@ -90,8 +92,9 @@ class NullFilter(Workaround):
         for clause, is_negated in null_conditions(request):
             is_checked = any(clause is each for each in checked)
             unindexed = _Unindexed(self.server, request, clause, is_negated=is_negated, is_checked=is_checked)
-            if (right := (yield from unindexed.right_condition())) is not clause:
-                replacements.append((clause, right))
+            replacement = yield from unindexed.rewritten_condition()
+            if replacement is not clause:
+                replacements.append((clause, replacement))
             is_provisional |= unindexed.is_provisional
         if not replacements:
             return request
@@ -154,7 +157,7 @@ class _Unindexed:
         self._filter = combined("Not", combined("Or", *known))
         self.is_provisional = False
 
-    def right_condition(self) -> StageFlow[JsonObject]:
+    def rewritten_condition(self) -> StageFlow[JsonObject]:
         """Return the condition to send. Return the original dict if the condition needs no change."""
         definition = yield from self._server.definition_if_known(self._name)
         item = properties_by_name(definition).get(self._name)
@@ -202,7 +205,8 @@ class _Unindexed:
 
         Return a filter for those objects, a `_Share` for all or none of them, or None if no object is unindexed.
         """
-        server, among = self._server, self._request.among
+        server = self._server
+        among = self._request.among
         if among is None:
             where = self._filter
             number = yield from server.count_negated(where, f"unindexed {self._name}")
@@ -230,14 +234,17 @@ class _Unindexed:
 
         The index of the values shows which objects have a value, but the server must read that whole index.
         """
-        server, with_value = self._server, has_any_value(self._name, data_type)
+        server = self._server
+        with_value = has_any_value(self._name, data_type)
         if not self._name.startswith("_"):
             # Every write of such a value updates the null index. So if no unindexed object has a value now, none will
             # later.
             unindexed_values = combined("And", self._filter, with_value)
-            if (yield from server.stays_empty(unindexed_values, f"unindexed values of {self._name}")):
+            all_are_null = yield from server.stays_empty(unindexed_values, f"unindexed values of {self._name}")
+            if all_are_null:
                 return _Share.ALL if self._wants_null else _Share.NONE
-        item = properties_by_name((yield from server.definition()))[self._name]
+        definition = yield from server.definition()
+        item = properties_by_name(definition)[self._name]
         if data_type != "boolean" and not item.get("indexRangeFilters"):
             yield from server.warn_if_slow(self._remedy(), number=number)
         return combined("Not", with_value) if self._wants_null else with_value
@@ -275,12 +282,16 @@ def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_n
     without a value. A sort puts those objects first. Raises `LookUpError` if there are too many to list.
     """
     key = sort_key(name, "desc" if most_are_null else "asc")
-    may_expire = bool(expiry_filter((yield from server.definition())))
+    definition = yield from server.definition()
+    may_expire = bool(expiry_filter(definition))
     for most in (_SAMPLE, MOST_RESULTS):
         rows, limit = yield from server.first_rows(f"{name} {UUID}", most, where=where, sort=[key])
         exceptions = [row for row in rows if _is_null(row[name]) != most_are_null]
         if len(exceptions) < len(rows):
             return uuids_of(exceptions)
-        if len(rows) < limit and (not may_expire or (yield from server.count(where)) <= limit):
-            return uuids_of(exceptions)
+        if len(rows) < limit:
+            # Expired objects are dropped from a page, so only a count shows that a short page has all matches.
+            has_all_matches = not may_expire or (yield from server.count(where)) <= limit
+            if has_all_matches:
+                return uuids_of(exceptions)
     raise LookUpError(f"the null index of {name} lacks too many objects, with and without a value")

@@ -72,17 +72,21 @@ class RangePage(Workaround):
         if lone["operator"] in RANGES and not lone.keys().isdisjoint(VALUE_KEYS.values()):
             # An ascending sort by the filtered property is already correct, unless the property is a list. All other
             # pages need the workaround, even if the class definition can't be read.
-            if not begins_with_lowest and not (yield from self.server.definition_if_known()):
-                yield from self.server.warn_if_slow("The permission read_collections can make it fast.", lone)
-                return (yield from rows_of(request.changed(where=read_whole(lone))))
+            if not begins_with_lowest:
+                definition = yield from self.server.definition_if_known()
+                if not definition:
+                    yield from self.server.warn_if_slow("The permission read_collections can make it fast.", lone)
+                    return (yield from rows_of(request.changed(where=read_whole(lone))))
             ranged = yield from IndexedProperty.of(lone, self.server)
         if ranged is not None and begins_with_lowest:
             return (yield from rows_of(request))
         if ranged is not None and (yield from self._is_slow_to_read(lone, ranged)):
             if not request.keys and request.is_page:
                 return (yield from rows_of(request.changed(sort=[sort_key(ranged.name)] * 2)))
-            if is_by_own_values and (top := (yield from self._top_of_range(request, lone, ranged))) is not None:
-                return (yield from rows_of(request.changed(where=top)))
+            if is_by_own_values:
+                top = yield from self._top_of_range(request, lone, ranged)
+                if top is not None:
+                    return (yield from rows_of(request.changed(where=top)))
             yield from self.server.warn_if_slow(f"Setting indexRangeFilters on {ranged.name} makes it fast.", lone)
         return (yield from rows_of(request.changed(where=read_whole(lone))))
 
@@ -95,7 +99,8 @@ class RangePage(Workaround):
             return False
         rows, _ = yield from self.server.first_rows(ranged.name, _SAMPLE, where=lone)
         values = {row.get(ranged.name) for row in rows}
-        return len(rows) > _SAMPLE * 3 // 4 and len(values) > _SAMPLE // 20
+        is_large = len(rows) > _SAMPLE * 3 // 4
+        return is_large and len(values) > _SAMPLE // 20
 
     def _top_of_range(
         self, request: ClassRequest, lone: JsonObject, ranged: IndexedProperty
@@ -106,9 +111,10 @@ class RangePage(Workaround):
         """
         if lone["operator"] in _COMPLEMENTS:
             above = lone | {"operator": EnumName(_COMPLEMENTS[lone["operator"]])}
-            if self.server.has(server_faults.OLD_VERSIONS) or (
-                yield from self.server.has_more_than(_MOST_ABOVE, above)
-            ):
+            if self.server.has(server_faults.OLD_VERSIONS):
+                return None
+            has_many_above = yield from self.server.has_more_than(_MOST_ABOVE, above)
+            if has_many_above:
                 return None
             # For `x < value`, the server reads all lower values. For `Not (x >= value)`, it reads only the higher
             # values.
@@ -153,7 +159,8 @@ class PageOfShards(Workaround):
             return (yield from rows_of(request))
         by_uuid = request.changed(sort=[sort_key("_id")])
         if request.limit is not None and request.is_repeatable and not self.server.connection.apis.is_local_mode:
-            for bound in (yield from self._bounds(request.offset + request.limit)):
+            bounds = yield from self._bounds(request.offset + request.limit)
+            for bound in bounds:
                 lowest = condition("_id", "LessThan", valueText=bound)
                 rows = yield from rows_of(by_uuid.changed(where=narrowed(request.where, lowest)))
                 if len(rows) == request.limit:
@@ -170,13 +177,13 @@ class PageOfShards(Workaround):
         if size <= 2 * FEW:
             return []
         bits = (size // (4 * (end + 10))).bit_length() - 1
-        return [_share_of_uuids(each) for each in range(min(bits, 28), 3, -3)]
+        return [_uuid_prefix_bound(each) for each in range(min(bits, 28), 3, -3)]
 
 
-def _share_of_uuids(bits: int) -> str:
+def _uuid_prefix_bound(bits: int) -> str:
     """Return the prefix below which one in `2**bits` uuids is. It has no letters, so their case does not matter.
 
-    >>> _share_of_uuids(1), _share_of_uuids(4), _share_of_uuids(6)
+    >>> _uuid_prefix_bound(1), _uuid_prefix_bound(4), _uuid_prefix_bound(6)
     ('8', '1', '04')
     """
     zeros, rest = divmod(bits - 1, 4)

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
-_SLACK = 20
+_EXTRA_OBJECTS = 20
 """The number of extra objects that the bound of a page includes, in case some are deleted before the page is read."""
 
 
@@ -103,29 +103,31 @@ def bound_of_page(
     """
     if not (request.is_page and sorted_by.is_filterable and server.has(server_faults.SORT_WITHOUT_VALUE)):
         return None
-    name, key = sorted_by.name, request.keys[0]
+    name = sorted_by.name
+    key = request.keys[0]
     size = request.limit
     if size is None:
         if expiry_filter(sorted_by.definition):
             return None
-        size = len((yield from server.rows(name, where=where, sort=[key], offset=request.arguments.get("offset"))))
-    value = yield from value_behind(request.offset + size, key, where, server)
+        default_page = yield from server.rows(name, where=where, sort=[key], offset=request.arguments.get("offset"))
+        size = len(default_page)
+    value = yield from value_after(request.offset + size, key, where, server)
     if comparable(value, sorted_by.data_type) is None:
         return None
     operator = "GreaterThanEqual" if is_descending(key) else "LessThanEqual"
     return condition(name, operator, **{VALUE_KEYS[sorted_by.data_type]: value})
 
 
-def value_behind(position: int, key: JsonObject, where: JsonObject | None, server: LookUps) -> StageFlow[object]:
+def value_after(position: int, key: JsonObject, where: JsonObject | None, server: LookUps) -> StageFlow[object]:
     """Return the value at `position` or slightly later, when the matches of `where` are sorted by `key`.
 
     Return None if there is no value there, or if the position is beyond the server's QUERY_MAXIMUM_RESULTS.
     """
     name = property_of(key) or ""
     try:
-        rows = yield from server.rows(name, where=where, sort=[key], offset=position, limit=_SLACK)
+        rows = yield from server.rows(name, where=where, sort=[key], offset=position, limit=_EXTRA_OBJECTS)
     except LookUpError as error:
-        if lower_limit(position + _SLACK, error) is None:
+        if lower_limit(position + _EXTRA_OBJECTS, error) is None:
             raise
         return None
     return next((row[name] for row in reversed(rows) if row.get(name) is not None), None)

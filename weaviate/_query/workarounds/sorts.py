@@ -24,7 +24,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models
-from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_behind
+from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_after
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
@@ -96,19 +96,22 @@ class AscendingSort(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         if self.server.connection.is_in_process:
-            return (yield from rows_of(_by_objects(request)))
-        if not (yield from self.server.definition_if_known()):
-            return (yield from rows_of((yield from self._without_class(request))))
+            return (yield from rows_of(_with_repeated_key(request)))
+        definition = yield from self.server.definition_if_known()
+        if not definition:
+            rewritten = yield from self._without_class(request)
+            return (yield from rows_of(rewritten))
         sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
         # If the property has no index to sort by, the second key costs nothing. It keeps the answer correct if the
         # cached class definition is stale.
         if sorted_by is None or not sorted_by.is_filterable:
-            return (yield from rows_of(_by_objects(request)))
+            return (yield from rows_of(_with_repeated_key(request)))
         with_value = sorted_by.with_value(self.server)
         if with_value is None:
             yield from self.server.warn_if_slow(self._remedy(sorted_by), request.where)
-            return (yield from rows_of(_by_objects(request)))
-        return (yield from rows_of((yield from self._with_index(request, sorted_by, with_value))))
+            return (yield from rows_of(_with_repeated_key(request)))
+        rewritten = yield from self._with_index(request, sorted_by, with_value)
+        return (yield from rows_of(rewritten))
 
     def _with_index(
         self, request: ClassRequest, sorted_by: IndexedProperty, with_value: JsonObject
@@ -126,7 +129,7 @@ class AscendingSort(Workaround):
         bounded = yield from up_to_end_of_page(request, sorted_by, self.server)
         if bounded.where is None:
             bounded = sorted_by.filtered(request, combined("Not", no_object()))
-        return _by_objects(bounded)
+        return _with_repeated_key(bounded)
 
     def _without_class(self, request: ClassRequest) -> StageFlow[ClassRequest]:
         """Return the request to send if the class definition can't be read.
@@ -137,11 +140,12 @@ class AscendingSort(Workaround):
         name = property_of(request.keys[0]) or ""
         if not name.startswith("_") and not self.server.has(server_faults.OLD_VERSIONS):
             with suppress(LookUpError):
-                if not (yield from self._count_missing(request, condition(name, "IsNull", valueBoolean=False))):
+                missing = yield from self._count_missing(request, condition(name, "IsNull", valueBoolean=False))
+                if not missing:
                     return request
         remedy = "Setting indexNullState on the class and the permission read_collections make it fast."
         yield from self.server.warn_if_slow(remedy, request.where)
-        return _by_objects(request)
+        return _with_repeated_key(request)
 
     def _count_missing(self, request: ClassRequest, with_value: JsonObject) -> StageFlow[int]:
         """Return the number of matches that may have no value."""
@@ -150,7 +154,8 @@ class AscendingSort(Workaround):
             # objects, so sorting all of them is cheap.
             return 1
         subject = f"without {property_of(request.keys[0])}" if request.where is None else None
-        return (yield from self.server.count_negated(narrowed(request.where, combined("Not", with_value)), subject))
+        without_value = narrowed(request.where, combined("Not", with_value))
+        return (yield from self.server.count_negated(without_value, subject))
 
     def _remedy(self, sorted_by: IndexedProperty) -> str:
         name = sorted_by.name
@@ -183,22 +188,29 @@ class DescendingSort(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         if self.server.connection.is_in_process:
-            return (yield from rows_of(_by_objects(request)))
+            return (yield from rows_of(_with_repeated_key(request)))
         if not request.is_repeatable:
-            return (yield from rows_of((yield from self._in_one_request(request))))
+            rewritten = yield from self._in_one_request(request)
+            return (yield from rows_of(rewritten))
         name = property_of(request.keys[0]) or ""
         if request.key_of(name) is None:
-            request = request.selecting((yield from self.server.selectable([name])))
+            selectable = yield from self.server.selectable([name])
+            request = request.selecting(selectable)
         rows = yield from rows_of(request)
         key = request.key_of(name)
-        if key is None or (yield from self._is_complete(request, rows, key)):
+        if key is None:
+            return rows
+        is_complete = yield from self._is_complete(request, rows, key)
+        if is_complete:
             return rows
         remedy = f"It looks for those without {name}. A filter that leaves them out avoids that."
         yield from self.server.warn_if_slow(remedy, request.where)
         # Both answers cover the same positions, even if objects have expired, but they may order ties differently. So
         # the objects with a value come from the first answer, as they do on the other pages.
-        whole = yield from rows_of(_by_objects(request))
-        return [row for row in rows if row.get(key) is not None] + [row for row in whole if row.get(key) is None]
+        whole = yield from rows_of(_with_repeated_key(request))
+        with_value = [row for row in rows if row.get(key) is not None]
+        without_value = [row for row in whole if row.get(key) is None]
+        return with_value + without_value
 
     def _is_complete(self, request: ClassRequest, rows: Rows, key: str) -> StageFlow[bool]:
         """Return True if no object without a value is missing from the page."""
@@ -210,21 +222,24 @@ class DescendingSort(Workaround):
         # If a value exists after the page, then the page was full, or only expired objects are missing from it.
         if request.limit is None and len(values) < _SMALLEST_DEFAULT_LIMIT:
             return False
-        has_expiry = bool(expiry_filter((yield from self.server.definition_if_known())))
+        definition = yield from self.server.definition_if_known()
+        has_expiry = bool(expiry_filter(definition))
         if request.limit is None and has_expiry:  # the size of the page is unknown
             return False
         if request.limit is not None and not has_expiry:  # the values have run out
             return False
         end = request.offset + (request.limit or len(rows))
-        return (yield from value_behind(end, request.keys[0], request.where, self.server)) is not None
+        later_value = yield from value_after(end, request.keys[0], request.where, self.server)
+        return later_value is not None
 
     def _in_one_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
         """Return a request that needs no follow-up, for a query that calls a model or groups its objects."""
         sorted_by = None
-        if (yield from self.server.definition_if_known()):
+        definition = yield from self.server.definition_if_known()
+        if definition:
             sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
         if sorted_by is None:
-            return _by_objects(request)
+            return _with_repeated_key(request)
         bounded = yield from up_to_end_of_page(request, sorted_by, self.server)
         return bounded.changed(sort=[*request.keys, sort_key("_id")])
 
@@ -252,7 +267,8 @@ class SortOfShards(Workaround):
         # A grouped task passes all selected properties to the model, so add a property only if there are several
         # shards.
         if not calls_models(request.given) or (yield from self.server.has_several_shards()):
-            request = request.selecting((yield from self.server.selectable(_unselected_keys(request))))
+            selectable = yield from self.server.selectable(_unselected_keys(request))
+            request = request.selecting(selectable)
         return (yield from rows_of(request))
 
 
@@ -268,11 +284,13 @@ def _unselected_keys(request: ClassRequest) -> list[str]:
 
 def _may_lose_objects(request: ClassRequest) -> bool:
     """Return True if a request sorts by a single property and may match objects without a value for it."""
-    name = property_of(request.keys[0]) if len(request.keys) == 1 and not request.searches else None
+    if len(request.keys) != 1 or request.searches:
+        return False
+    name = property_of(request.keys[0])
     return name is not None and name not in METADATA and not needs_value(request.where, name)
 
 
-def _by_objects(request: ClassRequest) -> ClassRequest:
+def _with_repeated_key(request: ClassRequest) -> ClassRequest:
     """Return the request with its sort key repeated.
 
     With two sort keys, the server sorts the objects themselves instead of reading the index, so no object is lost.

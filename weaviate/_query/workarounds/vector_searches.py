@@ -101,7 +101,8 @@ class OpenDistance(Workaround):
         vectors = _searched_vectors(request, definition)
         if vectors and all(vector.get("vectorIndexType") == "hnsw" for vector in vectors):
             return (yield from rows_of(request))
-        counted = replace(request, hidden=(*request.hidden, field_node("meta", [field_node("count")], alias=_COUNT)))
+        count_field = field_node("meta", [field_node("count")], alias=_COUNT)
+        counted = replace(request, hidden=(*request.hidden, count_field))
         limited = counted.changed(objectLimit=MOST_RESULTS)
         rows = yield from rows_of(limited)
         count = yield from self._count(limited, rows)
@@ -128,7 +129,8 @@ def _near(request: ClassRequest) -> JsonObject:
 
 def _searched_vectors(request: ClassRequest, definition: JsonObject) -> list[JsonObject]:
     """Return the configuration of each vector that a search targets, with {} for a vector that the class lacks."""
-    near, vectors = _near(request), vectors_by_name(definition)
+    near = _near(request)
+    vectors = vectors_by_name(definition)
     targets = listed(near.get("targetVectors") or section(near, "targets").get("targetVectors")) or vectors
     return [section(vectors, name) for name in targets]
 
@@ -143,7 +145,9 @@ def _warn_if_capped(request: ClassRequest, count: int, definition: JsonObject) -
         for vector in _searched_vectors(request, definition)
         if vector.get("vectorIndexType") == "hfresh"
     ]
-    for limit in limits if definition else [_RESCORE_LIMIT]:
+    if not definition:
+        limits = [_RESCORE_LIMIT]
+    for limit in limits:
         if count == limit or (count > limit and has_several_shards(definition)):
             server_faults.RESCORE_LIMIT.warn(request.class_name, limit)
             return
