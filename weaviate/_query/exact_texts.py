@@ -1,7 +1,8 @@
-"""Filters that compare texts as whole values (`exact=True`). Servers compare the words of a text instead.
+"""Filters that compare texts as whole values (`exact=True`). The server itself compares only the words of a text.
 
-The server finds candidates by a wider filter, and the client compares their texts. The client evaluates no other
-condition: where the texts leave the result open, it asks the server about those candidates.
+The server finds candidates with a wider filter, and the client compares their texts. The client evaluates only text
+conditions. If the result for a candidate also depends on other conditions, the client asks the server about that
+candidate.
 """
 
 from __future__ import annotations
@@ -39,7 +40,11 @@ Simplified: TypeAlias = "JsonObject | bool"
 
 @dataclass(frozen=True, slots=True)
 class TextCondition:
-    """A condition on a text. `owner` is the definition of the class that has the property, at the end of the path."""
+    """A filter condition on a text property.
+
+    `clause` is the condition, and `values` are the texts that it compares with. `owner` is the definition of the class
+    that has the property. For a path through cross-references, that is the last class of the path.
+    """
 
     clause: JsonObject
     owner: JsonObject
@@ -47,7 +52,7 @@ class TextCondition:
 
     @property
     def path(self) -> list[str]:
-        """The name of the property, after the cross-references and classes that lead to it."""
+        """The path of the condition, such as `["title"]` or `["writtenBy", "Author", "name"]`."""
         return listed(self.clause["path"])
 
     @property
@@ -56,35 +61,37 @@ class TextCondition:
         return properties_by_name(self.owner)[self.path[-1]]
 
     def texts(self, row: JsonObject) -> list[str]:
-        """Return the texts of a row: those of all items of a list, and of all targets of a cross-reference."""
+        """Return all texts that a row has at the path, flattening lists and the targets of cross-references."""
         return [text for target in _targets(row, self.path) for text in listed(target.get(self.path[-1]))]
 
     def matches(self, row: JsonObject) -> bool:
-        """Compare the texts of a row with the values of the condition."""
+        """Return True if a row satisfies the condition when its texts are compared as whole values."""
         match self.clause["operator"]:
             case "ContainsAll":
                 return self.values.issubset(self.texts(row))
             case "ContainsNone":
                 return self.values.isdisjoint(self.texts(row))
-            case "NotEqual":  # behind a cross-reference, one target with another text is enough
+            # Behind a cross-reference, one target with a different text is enough.
+            case "NotEqual":
                 targets = _targets(row, self.path)
                 return any(self.values.isdisjoint(listed(target.get(self.path[-1]))) for target in targets)
             case _:
                 return not self.values.isdisjoint(self.texts(row))
 
     def finds_all_matches(self, release: Release) -> bool:
-        """Return True if the server, which compares words, surely finds every object that matches exactly."""
+        """Return True if the server's word comparison is guaranteed to find every object that matches exactly."""
         definition = self.definition
         has_index = definition.get("indexFilterable") is not False or definition.get("indexSearchable") is not False
         if self.clause["operator"] not in POSITIVE_OPERATORS or not has_index:
             return False
-        if definition.get("tokenization") not in TOKENIZERS:  # the others need a dictionary, which may be turned off
+        # The other tokenizers need a dictionary, which may be disabled on the server.
+        if definition.get("tokenization") not in TOKENIZERS:
             return False
         analyzer = Analyzer.of(definition)
         stopwords = frozenset[str]()
         if analyzer.tokenization == "word" or release < _FIRST_WITH_STOPWORDS_ONLY_IN_WORDS:
             stopwords = stopwords_of(definition, section(self.owner, "invertedIndexConfig"))
-        # Servers reject a text that has no token but stop words.
+        # The server rejects a filter text that consists only of stop words.
         return all(any(token and token not in stopwords for token in analyzer.tokens(text)) for text in self.values)
 
 
@@ -100,7 +107,11 @@ def _targets(row: JsonObject, path: Sequence[str]) -> Iterator[JsonObject]:
 
 
 def compared_clauses(where: Any) -> list[JsonObject]:
-    """Return the conditions of a filter that may compare a whole text. Only the class shows if a property is a text."""
+    """Return the conditions of a filter that `exact=True` may have to compare as whole values.
+
+    The result can include conditions on uuids and dates, because only the class definition shows which properties are
+    texts.
+    """
     return [
         clause
         for clause in conditions(where)
@@ -122,9 +133,10 @@ def _value(clause: JsonObject) -> Any:
 
 
 class ExactFilter:
-    """Decides which objects match a checked filter if its texts are compared as whole values.
+    """Decides which objects match a validated filter when its texts are compared as whole values.
 
-    `classes` has the definition for the `owner_of` each compared clause.
+    `classes` maps class names to definitions. It must have the class that `owner_of` returns for each condition in
+    `compared_clauses(where)`.
     """
 
     def __init__(self, where: JsonObject, class_name: str, classes: Mapping[str, JsonObject]) -> None:
@@ -134,11 +146,15 @@ class ExactFilter:
             owner = classes[owner_of(clause, class_name)]
             if _is_text(clause, owner):
                 self.texts.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
-        # Every candidate matches the rest of the filter that remains if all texts are in its favor.
+        # This is the filter that remains if every text condition favors a match. All candidates are known to satisfy
+        # it, so the server need not be asked about it again.
         self._implied = self._with_texts(lambda _text, is_negated: not is_negated)
 
     def wider(self, release: Release) -> JsonObject | None:
-        """Return a filter by which a server finds all matches, and maybe other objects. None stands for all objects."""
+        """Return a filter with which the server finds all exact matches, and possibly other objects too.
+
+        Return None if all objects of the class are candidates.
+        """
 
         def widen(text: TextCondition, is_negated: bool) -> Simplified:
             return text.clause if not is_negated and text.finds_all_matches(release) else not is_negated
@@ -152,10 +168,10 @@ class ExactFilter:
         return _selection([text.path for text in self.texts])
 
     def decide(self, rows: Mapping[str, JsonObject]) -> tuple[list[str], JsonObject | None]:
-        """Compare the texts of some candidates, which are rows by their uuids.
+        """Compare the texts of candidates. `rows` maps the uuid of each candidate to its row.
 
-        Returns the uuids that match, and a filter for the server. That filter finds the matches among the candidates
-        whose result depends on other conditions. It is None if there are no such candidates.
+        Return the uuids that are known to match, and a follow-up filter for the server. That filter finds the matches
+        among the candidates whose result depends on other conditions. It is None if there are no such candidates.
         """
         groups: dict[tuple[bool, ...], list[str]] = {}
         for uuid, row in rows.items():
@@ -171,7 +187,10 @@ class ExactFilter:
         return matching, combined("Or", *questions) if questions else None
 
     def _with_texts(self, replace: Callable[[TextCondition, bool], Simplified]) -> Simplified:
-        """Replace each text condition. The second argument of `replace` is True below an odd number of Not."""
+        """Return the simplified filter in which each text condition is replaced by `replace(text, is_negated)`.
+
+        `is_negated` is True below an odd number of Not. The result is True or False if no condition remains.
+        """
         texts = {id(text.clause): text for text in self.texts}
 
         def visit(where: JsonObject, *, is_negated: bool) -> Simplified:
@@ -188,7 +207,10 @@ def _matches(row: JsonObject, text: TextCondition, _is_negated: bool) -> bool:
 
 
 def _joined(operator: str, operands: list[Simplified]) -> Simplified:
-    """Return And, Or or Not of some operands, without those that are True or False."""
+    """Join operands with And, Or or Not, and simplify the constants True and False away.
+
+    For example, `a And True` is `a`, and `a And False` is False.
+    """
     if operator == "Not":
         operand = _joined("Or", operands)
         return not operand if isinstance(operand, bool) else combined("Not", operand)
@@ -202,7 +224,10 @@ def _joined(operator: str, operands: list[Simplified]) -> Simplified:
 
 
 def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
-    """Return True if a condition is on a text property. Raises if its text can't be compared as a whole value."""
+    """Return True if a condition is on a text property of the class `owner`.
+
+    Raises `QueryValueError` for a text in a nested object, and `QueryTypeError` for a list given to Equal or NotEqual.
+    """
     name: str = listed(clause["path"])[-1]
     if _data_type(name, owner) not in _TEXT_TYPES:
         return False  # uuids and dates also take valueText, and the server reports unknown names
@@ -217,7 +242,7 @@ def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
 
 
 def _data_type(name: str, owner: JsonObject) -> str | None:
-    """Return the data type of a property, which may be nested, as "parts[0].name" is. None if it does not exist."""
+    """Return the data type of a property, or None if it does not exist. `name` may be nested: "parts[0].name"."""
     definition = owner
     for step in name.split("."):
         definition = properties_by_name(definition).get(step.partition("[")[0], {})

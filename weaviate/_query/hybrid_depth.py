@@ -1,11 +1,11 @@
-"""`with_hybrid(..., depth=N)`: the pages, the total and the facets of one ranking.
+"""The stage for `with_hybrid(..., depth=N)`, which makes pages, totals and facets come from the same ranking.
 
-A server fuses only the best `max(100, limit)` results of the keyword search and of the vector search. It ignores the
-offset for that number, and the scores depend on it. So its pages end early, and pages with other limits overlap:
+Symptom: the server fuses only the best `max(100, limit)` results of the keyword search and of the vector search. That
+number ignores the offset, and the scores depend on it. So the pages end early, and pages with different limits overlap.
+Remedy: the client implements the key `depth`, which the server does not know. A first request runs the search with
+`limit=depth`, and returns only uuids and scores. A second request reads or aggregates the objects by their uuids.
+Cost: each page repeats the search to the full depth, and usually needs the second request.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer_hybrid.go#L240-L253
-
-Servers don't know the key `depth`. The client answers a query that has it with two requests. The first one is the
-search with `limit=depth`, and returns only uuids and scores. The second one reads or aggregates objects by their uuids.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ _SCORE = SelectedField("score", "score", {}, None)
 _RERANK_SCORE = SelectedField("score", "_score", {}, None)
 
 _SEARCH_VALUES = frozenset({"certainty", "distance", "explainScore", "id", "queryProfile", "score"})
-"""The fields of `_additional` that the first request returns."""
+"""The fields of `_additional` whose values come from the search request, not from the request for the objects."""
 
 _CONFLICTS = {
     "after": "a cursor can't be combined with a search. Use with_offset",
@@ -66,9 +66,10 @@ _CONFLICTS = {
 
 
 def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
-    """Answer a query that has a hybrid search with a depth, and warn about a deep page without one.
+    """Answer a query that has a hybrid search with a depth. For any other query, return None.
 
-    This stage comes first, so the workarounds for filters apply to both of its requests.
+    Also warn if a hybrid search without a depth asks for a page beyond the results that the server ranks. This stage
+    comes first, so that the workarounds for filters apply to both of its requests.
     """
     text = query.written_text
     if text is not None and not ("hybrid" in text and ("depth" in text or "offset" in text)):
@@ -112,7 +113,8 @@ def _warn_of_deep_page(node: FieldNode) -> None:
 def answer_with_depth(roots: Sequence[SelectedField], ask: Ask) -> StageFlow[JsonObject] | None:
     """Return the flow that answers a document, or None if no hybrid search in the document has a depth.
 
-    Raises `QueryValueError` or `QueryTypeError` for a wrong depth, or for an argument that can't be combined with one.
+    `roots` are the root fields of the document, and `ask` sends the requests. Raises `QueryValueError` or
+    `QueryTypeError` for an invalid depth, or for an argument that can't be combined with a depth.
     """
     queries = [(root, field) for root in roots if root.name in {"Aggregate", "Get"} for field in root.fields]
     searches = [_Search(root, field, ask) for root, field in queries if _has_depth(field)]
@@ -125,7 +127,7 @@ def _has_depth(query: SelectedField) -> bool:
 
 
 def _answer(roots: Sequence[SelectedField], searches: Sequence[_Search], ask: Ask) -> StageFlow[JsonObject]:
-    """Send the other queries of a document together, and then the requests of each search."""
+    """Answer a document: send the queries without a depth in one request, and then run each of the `searches`."""
     answer: JsonObject = {"data": {}}
     if others := without_queries(roots, {(search.root.key, search.field.key) for search in searches}):
         answer = yield from ask(others)
@@ -167,6 +169,7 @@ class _Search:
         return self._page() if self.root.name == "Get" else self._aggregate()
 
     def _page(self) -> StageFlow[list[JsonObject]]:
+        """Run the search, take the requested page from its ranking, and fetch the objects of that page."""
         selection = _PageSelection(self.field)
         arguments = {name: value for name, value in self._arguments.items() if name != "offset"}
         ranking = yield from self._ranking(arguments, selection.search_values)
@@ -181,6 +184,7 @@ class _Search:
         return selection.joined(hits, objects)
 
     def _aggregate(self) -> StageFlow[list[JsonObject]]:
+        """Run the search, and aggregate the objects in its ranking."""
         ranking = yield from self._ranking(self._only("tenant", "where"), ())
         uuids = [hit["id"] for hit in ranking[: self._arguments.get("objectLimit")]]
         arguments = {name: value for name, value in self._arguments.items() if name not in {"hybrid", "objectLimit"}}
@@ -190,17 +194,22 @@ class _Search:
         return rows
 
     def _ranking(self, arguments: JsonObject, values: Iterable[SelectedField]) -> StageFlow[list[JsonObject]]:
-        """Run the search. Return the `_additional` of each result, with its id, its score and `values`, best first."""
+        """Run the search to its full depth, and return the `_additional` of each result, best first.
+
+        Each `_additional` has the id, the score and the fields in `values`.
+        """
         selected = {each.name: each for each in (_ID, _SCORE, *values)}
         additional = SelectedField(_ADDITIONAL, _ADDITIONAL, {}, Selection(tuple(selected.values())))
         search = replace(self.field, arguments={**arguments, "hybrid": self._hybrid, "limit": self._depth})
         rows = yield from self._send("Get", selecting(search, [additional]))
-        if len(rows) == MOST_RESULTS < self._depth:  # only a search with a vector part fails for such a depth
+        # A keyword search silently stops at the server's maximum. A search with a vector part fails instead.
+        if len(rows) == MOST_RESULTS < self._depth:
             Warnings.depth_cut_off(self._depth, MOST_RESULTS)
         # Servers order equal scores differently from version to version, and 1.24 from request to request:
         # https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/traverser/hybrid/hybrid_fusion.go#L149-L155
         ranking = sorted((row[_ADDITIONAL] for row in rows), key=lambda hit: (-float(hit["score"]), hit["id"]))
-        if rows and "queryProfile" in selected:  # only the first row has the profile, and any row can begin a page
+        # The server returns the profile only in the first row. Copy it to every hit, because any hit can start a page.
+        if rows and "queryProfile" in selected:
             profile = rows[0][_ADDITIONAL]["queryProfile"]
             return [hit | {"queryProfile": profile} for hit in ranking]
         return ranking
@@ -209,7 +218,10 @@ class _Search:
         return {name: self._arguments[name] for name in names if name in self._arguments}
 
     def _send(self, root_name: str, field: SelectedField) -> StageFlow[list[JsonObject]]:
-        """Return the rows of a query. The query has the user's keys, so the paths in its errors are the user's too."""
+        """Send the query for one class under the root `root_name`, and return its rows. Raises `FailedRequestError`.
+
+        The query keeps the user's response keys, so the paths in its errors match the user's query.
+        """
         answer = yield from self._ask([selecting(replace(self.root, name=root_name), [field])])
         if answer.get("errors"):
             raise FailedRequestError(answer)
@@ -217,7 +229,10 @@ class _Search:
 
 
 def _cap_counts(rows: Sequence[JsonObject], query: SelectedField, most: int) -> None:
-    """Lower each `meta { count }` to the number of uuids in the filter. See `server_faults.COUNT_BY_UUIDS`."""
+    """Cap each `meta { count }` in `rows` at `most`, the number of uuids in the filter.
+
+    The server may count too many objects: see `server_faults.COUNT_BY_UUIDS`.
+    """
     metas = [field for field in query.fields if field.name == "meta"]
     places = [(meta.key, field.key) for meta in metas for field in meta.fields if field.name == "count"]
     for row in rows:
@@ -227,10 +242,10 @@ def _cap_counts(rows: Sequence[JsonObject], query: SelectedField, most: int) -> 
 
 
 class _PageSelection:
-    """The selection of a query for objects, divided between the two requests.
+    """Splits the selection of a `Get` query between the search and the object request, and merges their results.
 
-    `search_values` are the fields of `_additional` that the search returns. `objects_query` selects all other fields.
-    A hit is the `_additional` of one result of the search.
+    `search_values` are the fields of `_additional` that the search returns. `objects_query` selects all other fields. A
+    "hit" is the `_additional` of one search result.
     """
 
     def __init__(self, query: SelectedField) -> None:
@@ -239,7 +254,8 @@ class _PageSelection:
         inner = [item for field in self._additional for item in field.fields]
         self.search_values = [replace(item, key=item.name) for item in inner if item.name in _SEARCH_VALUES]
         self.needs_objects = bool(properties) or len(self.search_values) < len(inner)
-        # Each `_additional` gets the uuid, because GraphQL servers read only one of them if there are several.
+        # Every `_additional` selects the uuid, because the GraphQL API reads only one `_additional` if there are
+        # several.
         with_uuids = [
             _for_objects(field) for field in self._additional or [SelectedField(_ADDITIONAL, _ADDITIONAL, {}, None)]
         ]
@@ -247,11 +263,14 @@ class _PageSelection:
         self.objects_query = selecting(query, [*properties, *with_uuids])
 
     def rows_of_hits(self, hits: Sequence[JsonObject]) -> list[JsonObject]:
-        """Return the rows of a query that selects only values of the search."""
+        """Build the result rows from the hits alone, for a query that selects only search values such as the score."""
         return self._completed([({field.key: {} for field in self._additional}, hit) for hit in hits])
 
     def joined(self, hits: Sequence[JsonObject], objects: Sequence[JsonObject]) -> list[JsonObject]:
-        """Return the objects in the order of the hits or of the reranker. A hit without an object is left out."""
+        """Merge the fetched objects with their hits, and return the rows in the order of the hits or of the reranker.
+
+        A hit whose object was not returned is left out.
+        """
         by_uuid = {row[self._uuid_keys[0]][UUID.key]: row for row in objects}
         pairs = [(by_uuid[hit["id"]], hit) for hit in hits if hit["id"] in by_uuid]
         for key, rerank in self._selected("rerank"):
@@ -264,11 +283,14 @@ class _PageSelection:
         return self._completed(pairs)
 
     def _selected(self, name: str) -> list[tuple[str, SelectedField]]:
-        """Return the fields of `_additional` that have this name, each after the key of its `_additional`."""
+        """Return (response key of `_additional`, subfield) for each subfield of `_additional` with the given name."""
         return [(field.key, item) for field in self._additional for item in field.fields if item.name == name]
 
     def _completed(self, pairs: Sequence[tuple[JsonObject, JsonObject]]) -> list[JsonObject]:
-        """Give each row the `_additional` that the user has selected, with the values of its hit."""
+        """Fill each row's `_additional` with exactly the fields that the user selected, and return the rows.
+
+        `pairs` has each row with its hit, which supplies the search values.
+        """
         for position, (row, hit) in enumerate(pairs):
             found = {**hit, "queryProfile": None} if position else hit
             for field in self._additional:
@@ -282,14 +304,20 @@ class _PageSelection:
 
 
 def _for_objects(additional: SelectedField) -> SelectedField:
-    """Return an `_additional` for the second request: without the search's values, with the uuid and rerank score."""
+    """Return the `_additional` field to select in the request for the objects.
+
+    It omits the search values, and adds the uuid and the reranker's score, which the client needs to order the rows.
+    """
     kept = [item for item in additional.fields if item.name not in _SEARCH_VALUES]
     scored = [selecting(item, [*item.fields, _RERANK_SCORE]) if item.name == "rerank" else item for item in kept]
     return selecting(additional, [UUID, *scored])
 
 
 def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rerank: SelectedField) -> None:
-    """Sort rows by the reranker's score, and remove the client's copy of it. Equal scores keep the ranking's order."""
+    """Sort (row, hit) pairs in place by the reranker's score, highest first. Ties keep their order.
+
+    Also remove the score field that the client selected for this purpose. `key` is the response key of `_additional`.
+    """
     scores: dict[str, float] = {}
     for row, hit in pairs:
         results: list[JsonObject] = row[key].get(rerank.key) or [{}]
@@ -300,7 +328,8 @@ def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rera
 def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, generate: SelectedField) -> None:
     """Move the text or the error of a grouped task to `first`, which is the `_additional` of the page's first row.
 
-    The server has put them into the first row of its own order.
+    The server puts that result into the first row of its response, but the client reorders the rows. `additionals` has
+    the `_additional` of each row in the server's order.
     """
     if generate.arguments.get("singleResult") is None:
         source = next((each for each in additionals if each.get(generate.key) is not None), first)
@@ -322,7 +351,8 @@ def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, g
         for key in keys_of("groupedResult"):
             source[key], target[key] = None, source[key]
     elif not has(target, "error"):
-        # One field has the errors of both prompts. A row without its single result keeps the error too.
+        # The field `error` is shared by both prompts. If the source row lacks its single result, the error may be about
+        # that prompt, so the source row keeps the error too.
         for key in keys_of("error"):
             target[key] = source[key]
             if has(source, "singleResult"):

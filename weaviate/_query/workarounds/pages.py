@@ -181,7 +181,9 @@ class PageOfShards(Workaround):
 
 
 def _uuid_prefix_bound(bits: int) -> str:
-    """Return the prefix below which one in `2**bits` uuids is. It has no letters, so their case does not matter.
+    """Return a uuid prefix such that one in `2**bits` random uuids sorts below it.
+
+    The prefix has no letters, so it works for uuids in both upper and lower case.
 
     >>> _uuid_prefix_bound(1), _uuid_prefix_bound(4), _uuid_prefix_bound(6)
     ('8', '1', '04')

@@ -13,9 +13,10 @@ if TYPE_CHECKING:
 
 
 class AutocutPage(Workaround):
-    """Warn of a search with autocut and an offset.
+    """Warn about a search that has both autocut and an offset.
 
-    Symptom: the server looks for the jumps in the results of each request, so each page is cut at another place.
+    Symptom: the server looks for jumps in the scores separately in each request, so each page is cut at a different
+    place.
     Remedy: none without changing the request.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L441-L448
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2286-L2287

@@ -1,4 +1,7 @@
-"""Workarounds that only deletes and updates get. They keep a write from objects that the index has wrongly."""
+"""Workarounds and warnings that apply only to deletes and updates.
+
+They keep a write from changing objects that match only because an index is wrong.
+"""
 
 from __future__ import annotations
 
@@ -36,10 +39,11 @@ if TYPE_CHECKING:
 
 
 class SparedUuids(Workaround):
-    """Spare the objects that a write excludes by their uuids, also if these were imported in upper case.
+    """Protect the objects that a write excludes by uuid, even if their uuids were imported in upper case.
 
-    Symptom: a REST batch indexes a uuid as it was written, so the uuid that the server returns does not exclude it.
-    Remedy: exclude each uuid in lower and in upper case.
+    Symptom: a REST batch indexes a uuid as it was written, but the server returns it in lower case. So a filter that
+    excludes the returned uuid does not exclude the object.
+    Remedy: exclude each uuid in both lower and upper case.
     Cost: none.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167
     """
@@ -58,7 +62,7 @@ class SparedUuids(Workaround):
 
 
 def _exclusions(request: ClassRequest) -> list[JsonObject]:
-    """Return the conditions that keep some uuids from matching, and lack a case of them."""
+    """Return the conditions that exclude objects by uuid, but don't list each uuid in both lower and upper case."""
     found: list[JsonObject] = []
     for clause, is_negated in signed_conditions(request.where):
         operators = ("ContainsAny", "Equal") if is_negated else ("ContainsNone", "NotEqual")
@@ -85,11 +89,12 @@ def _in_both_cases(clause: JsonObject) -> JsonObject:
 
 
 class StaleNullState(Workaround):
-    """Spare the objects whose text the null index has wrongly.
+    """Protect the objects whose entry in the null index is stale from a delete or update by IsNull.
 
-    Symptom: an update that changes no word leaves the index as it was. So after a change from "" to "?", the object
-    still matches `IsNull true`.
-    Remedy: sort the matches by that text, which puts such objects first, and exclude them by their uuids.
+    Symptom: an update that changes no word of a text does not update the index. So after a change from "" to "?", the
+    object still matches `IsNull true`.
+    Remedy: sort the matches by that text, which puts the affected objects first, and exclude those objects by their
+    uuids.
     Cost: the server reads the matches once more.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/delta_analyzer.go#L78
     """
@@ -116,26 +121,31 @@ class StaleNullState(Workaround):
         if item is None or item["dataType"][0] not in {"text", "text[]"}:
             return []
         where = condition(name, "IsNull", valueBoolean=wants_null)
-        if len(null_conditions(request)) == 1:  # `NullFilter` may still add matches to another one
+        # Narrow the lookup by the user's filter only if it has no other IsNull condition, because `NullFilter` may
+        # still add matches to another condition.
+        if len(null_conditions(request)) == 1:
             where = combined("And", where, request.where)
         return (yield from find_exceptions(name, where, self.server, most_are_null=wants_null))
 
 
 def _without(clause: JsonObject, uuids: list[str], *, is_negated: bool) -> JsonObject:
-    """Return a condition that no longer helps some objects to match the whole filter."""
+    """Return a condition that is changed so that it can't make the objects with `uuids` match the whole filter.
+
+    A plain condition excludes those objects. A negated condition includes them, so that its negation excludes them.
+    """
     if is_negated:
         return combined("Or", clause, by_uuids(uuids))
     return combined("And", clause, *(condition("_id", "NotEqual", valueText=uuid) for uuid in in_both_cases(uuids)))
 
 
 class UnindexedLength(Workaround):
-    """Spare the objects that match a negated length only because the index of lengths lacks them.
+    """Protect the objects that match a negated `len(...)` condition only because the length index lacks them.
 
-    Symptom: objects that are older than a property, and all values of a name that begins with "_", match no length.
-    So they match every negated one.
-    Remedy: read these objects, and exclude those whose length the filter does not mean. If the server can't list them
-    all, exclude them all, with a warning.
-    Cost: one count, and one search if there are such objects.
+    Symptom: the length index lacks the objects that are older than the property, and all objects if the property name
+    begins with "_". Those objects match no condition on the length, so they match every negated condition.
+    Remedy: read those objects, and exclude the objects whose real length does not satisfy the filter. If the server
+    can't list them all, exclude them all and warn.
+    Cost: one count, and one search if any object is unindexed.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_inverted_lsm.go#L38
     """
 
@@ -166,7 +176,10 @@ class UnindexedLength(Workaround):
         return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
 
     def _meant(self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool) -> StageFlow[list[str] | None]:
-        """Return the uuids of the unindexed objects whose length the filter means. None if it means them all."""
+        """Return the uuids of the unindexed objects whose real length satisfies the possibly negated condition.
+
+        Return None if the condition needs no change, because all unindexed objects satisfy it or there are none.
+        """
         number = yield from self.server.count_negated(unindexed, None)
         if not number:
             return None
@@ -180,7 +193,10 @@ class UnindexedLength(Workaround):
 
 
 def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-    """Return the conditions on a length that help an unindexed object to match, and if they stand below Not."""
+    """Return (condition, is_negated) for each `len(...)` condition that can make an unindexed object match.
+
+    Those are NotEqual outside Not, and the other comparisons below Not.
+    """
     return [
         (clause, is_negated)
         for clause, is_negated in signed_conditions(request.where)
@@ -192,12 +208,12 @@ def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
 
 
 class OldWords(Workaround):
-    """Warn of Like or a range on a text that has only a searchable index.
+    """Warn about a write that uses Like or a range on a text with only a searchable index.
 
-    Symptom: the files of that index mark removed words in a list that these filters don't read. Until the files are
-    merged, an updated object still matches by its old words.
-    Remedy: none. Only the server's tokenizer could tell which matches are right.
-    Cost: one look-up of the class.
+    Symptom: the segment files of that index record removed words in a list that these filters don't read. Until the
+    files are compacted, an updated object still matches by its old words.
+    Remedy: none. Only the server's tokenizer could decide which matches are correct.
+    Cost: one lookup of the class definition.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_segment_map.go#L33
     """
 
@@ -231,11 +247,12 @@ class OldWords(Workaround):
 
 
 class OtherTexts(Workaround):
-    """Warn before a write by Equal or Contains reaches objects whose texts differ from the given ones.
+    """Warn before a write by Equal or Contains changes objects whose texts differ from the texts in the filter.
 
-    Symptom: the server compares the words of a text, and leaves out stop words. So `Equal "a.pdf"` matches "b.pdf".
-    Remedy: none, because v3 programs rely on that. The warning names `exact=True`.
-    Cost: the cached class. Unless the tokenization is "field", also the texts of one page of matches.
+    Symptom: the server compares the words of a text, and ignores stop words. So `Equal "a.pdf"` matches "b.pdf".
+    Remedy: none, because v3 programs rely on that behavior. The warning recommends `exact=True`.
+    Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
+    of one page of matches.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
@@ -259,6 +276,7 @@ class OtherTexts(Workaround):
         return (yield from rows_of(request))
 
     def _check(self, request: ClassRequest, exact: ExactFilter) -> StageFlow[None]:
+        """Read one page of matches, and warn about the first object that matches by its words but not exactly."""
         selecting = _selecting_texts(request.where)
         by_words = [
             text for text in exact.texts if text.definition.get("tokenization") != "field" and text.clause in selecting
@@ -279,7 +297,10 @@ class OtherTexts(Workaround):
 
 
 def _selecting_texts(where: JsonObject) -> list[JsonObject]:
-    """Return the conditions that may select objects by a text. A condition that excludes words only spares more."""
+    """Return the text conditions that select objects, such as Equal or a negated NotEqual.
+
+    Conditions that exclude objects are left out, because comparing by words only makes them exclude more.
+    """
     compared = compared_clauses(where)
     return [
         clause
@@ -289,7 +310,10 @@ def _selecting_texts(where: JsonObject) -> list[JsonObject]:
 
 
 def _other_text(text: TextCondition, row: JsonObject) -> str | None:
-    """Return a text of a row that keeps it from matching a selecting condition exactly. None if there is none."""
+    """Return a text of a row that is not among the values of a selecting condition, to show in the warning.
+
+    Return None if the row satisfies the condition exactly, or has no such text.
+    """
     if text.matches(row) == (text.clause["operator"] in POSITIVE_OPERATORS):
         return None
     return next((each for each in text.texts(row) if each not in text.values), None)
