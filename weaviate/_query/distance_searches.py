@@ -257,9 +257,8 @@ class _DistanceSearch:
         self._later = LaterModules(field) if release >= (1, 21) and LaterModules.fits(field) else None
         self._search = field if self._later is None else self._later.search
         is_paid = bool(paid_fields(self._search))
-        needs_whole_result = not _WHOLE_RESULT_ARGUMENTS.isdisjoint(field.arguments) or bool(
-            self._offset and "sort" in field.arguments
-        )
+        is_later_sorted_page = bool(self._offset and "sort" in field.arguments)
+        needs_whole_result = is_later_sorted_page or not _WHOLE_RESULT_ARGUMENTS.isdisjoint(field.arguments)
         self._needs_count = self._is_open and (is_paid or needs_whole_result)
         is_counted_first = self._needs_count and (is_paid or needs_embedding(field.arguments))
         self.is_sent_separately = self._later is not None or is_counted_first
@@ -288,11 +287,8 @@ class _DistanceSearch:
         """Return all rows of the search. `first` has the rows of the query as written, or None if it was not sent."""
         search = self._search
         if self._needs_count and (first != [] or self._offset):
-            kept = {
-                key: value
-                for key, value in search.arguments.items()
-                if key not in _WHOLE_RESULT_ARGUMENTS | {"offset", "sort"}
-            }
+            dropped = _WHOLE_RESULT_ARGUMENTS | {"offset", "sort"}
+            kept = {key: value for key, value in search.arguments.items() if key not in dropped}
             uuid_search = replace(search, arguments=kept, selection=_ONLY_UUIDS)
             within_distance = yield from self._all(uuid_search, None)
             count = len(within_distance)

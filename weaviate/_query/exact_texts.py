@@ -157,7 +157,9 @@ class ExactFilter:
         """
 
         def widen(text: TextCondition, is_negated: bool) -> Simplified:
-            return text.clause if not is_negated and text.finds_all_matches(release) else not is_negated
+            if not is_negated and text.finds_all_matches(release):
+                return text.clause
+            return not is_negated  # the constant that keeps every object as a candidate
 
         where = self._with_texts(widen)
         return None if isinstance(where, bool) else where
@@ -177,14 +179,15 @@ class ExactFilter:
         for uuid, row in rows.items():
             groups.setdefault(tuple(text.matches(row) for text in self.texts), []).append(uuid)
         matching: list[str] = []
-        questions: list[JsonObject] = []
+        undecided: list[JsonObject] = []
         for uuids in groups.values():
             rest = self._with_texts(partial(_matches, rows[uuids[0]]))
             if rest is True or rest == self._implied:
                 matching += uuids
             elif rest is not False:
-                questions.append(combined("And", rest, by_uuids(uuids)))
-        return matching, combined("Or", *questions) if questions else None
+                undecided.append(combined("And", rest, by_uuids(uuids)))
+        follow_up = combined("Or", *undecided) if undecided else None
+        return matching, follow_up
 
     def _with_texts(self, replace: Callable[[TextCondition, bool], Simplified]) -> Simplified:
         """Return the simplified filter in which each text condition is replaced by `replace(text, is_negated)`.

@@ -105,7 +105,8 @@ def _hybrid_keys(node: FieldNode) -> list[str]:
 def _warn_of_deep_page(node: FieldNode) -> None:
     """Warn if the page of a hybrid search ends after the results that the server ranks for it."""
     page = entries([each for each in node.arguments or () if each.name.value in {"limit", "offset"}], {})
-    offset, limit = page.get("offset"), page.get("limit", 1)
+    offset = page.get("offset")
+    limit = page.get("limit", 1)
     if type(offset) is int and type(limit) is int and offset > 0 and offset + limit > server_faults.HYBRID_RESULTS:
         server_faults.HYBRID_PAGE.warn(node.name.value)
 
@@ -117,7 +118,7 @@ def answer_with_depth(roots: Sequence[SelectedField], ask: Ask) -> StageFlow[Jso
     `QueryTypeError` for an invalid depth, or for an argument that can't be combined with a depth.
     """
     queries = [(root, field) for root in roots if root.name in {"Aggregate", "Get"} for field in root.fields]
-    searches = [_Search(root, field, ask) for root, field in queries if _has_depth(field)]
+    searches = [_DepthSearch(root, field, ask) for root, field in queries if _has_depth(field)]
     return _answer(roots, searches, ask) if searches else None
 
 
@@ -126,7 +127,7 @@ def _has_depth(query: SelectedField) -> bool:
     return is_object(hybrid) and hybrid.get("depth") is not None
 
 
-def _answer(roots: Sequence[SelectedField], searches: Sequence[_Search], ask: Ask) -> StageFlow[JsonObject]:
+def _answer(roots: Sequence[SelectedField], searches: Sequence[_DepthSearch], ask: Ask) -> StageFlow[JsonObject]:
     """Answer a document: send the queries without a depth in one request, and then run each of the `searches`."""
     answer: JsonObject = {"data": {}}
     if others := without_queries(roots, {(search.root.key, search.field.key) for search in searches}):
@@ -134,13 +135,14 @@ def _answer(roots: Sequence[SelectedField], searches: Sequence[_Search], ask: As
     for search in searches:
         if is_object(answer.get("data")):
             try:
-                answer = with_rows(answer, search.root, search.field, (yield from search.rows()))
+                rows = yield from search.rows()
+                answer = with_rows(answer, search.root, search.field, rows)
             except FailedRequestError as failed:
                 answer = failed.added_to(answer, search.root, search.field)
     return answer
 
 
-class _Search:
+class _DepthSearch:
     """The query for one class, in `Get` or `Aggregate`, whose hybrid search has a depth."""
 
     def __init__(self, root: SelectedField, field: SelectedField, ask: Ask) -> None:
@@ -179,13 +181,13 @@ class _Search:
             return selection.rows_of_hits(hits)
         # The user's filter is sent again. An object that has changed since the search may no longer match it.
         where = narrowed(self._arguments.get("where"), by_uuids(hit["id"] for hit in hits))
-        arguments = {**self._only("consistencyLevel", "tenant"), "where": where, "limit": len(hits)}
+        arguments = {**self._arguments_named("consistencyLevel", "tenant"), "where": where, "limit": len(hits)}
         objects = yield from self._send("Get", replace(selection.objects_query, arguments=arguments))
         return selection.joined(hits, objects)
 
     def _aggregate(self) -> StageFlow[list[JsonObject]]:
         """Run the search, and aggregate the objects in its ranking."""
-        ranking = yield from self._ranking(self._only("tenant", "where"), ())
+        ranking = yield from self._ranking(self._arguments_named("tenant", "where"), ())
         uuids = [hit["id"] for hit in ranking[: self._arguments.get("objectLimit")]]
         arguments = {name: value for name, value in self._arguments.items() if name not in {"hybrid", "objectLimit"}}
         query = replace(self.field, arguments={**arguments, "where": by_uuids(uuids)})
@@ -214,7 +216,7 @@ class _Search:
             return [hit | {"queryProfile": profile} for hit in ranking]
         return ranking
 
-    def _only(self, *names: str) -> JsonObject:
+    def _arguments_named(self, *names: str) -> JsonObject:
         return {name: self._arguments[name] for name in names if name in self._arguments}
 
     def _send(self, root_name: str, field: SelectedField) -> StageFlow[list[JsonObject]]:
@@ -256,9 +258,8 @@ class _PageSelection:
         self.needs_objects = bool(properties) or len(self.search_values) < len(inner)
         # Every `_additional` selects the uuid, because the GraphQL API reads only one `_additional` if there are
         # several.
-        with_uuids = [
-            _for_objects(field) for field in self._additional or [SelectedField(_ADDITIONAL, _ADDITIONAL, {}, None)]
-        ]
+        additional = self._additional or [SelectedField(_ADDITIONAL, _ADDITIONAL, {}, None)]
+        with_uuids = [_for_objects(field) for field in additional]
         self._uuid_keys = [field.key for field in with_uuids]
         self.objects_query = selecting(query, [*properties, *with_uuids])
 
@@ -277,7 +278,8 @@ class _PageSelection:
             _sort_by_reranker(pairs, key, rerank)
         for key, generate in self._selected("generate"):
             if pairs and generate.arguments.get("groupedResult") is not None:
-                _move_grouped_result([row[key] for row in objects], pairs[0][0][key], generate)
+                first_row, _ = pairs[0]
+                _move_grouped_result([row[key] for row in objects], first_row[key], generate)
         if not self._additional:
             return [{key: value for key, value in row.items() if key != _ADDITIONAL} for row, _ in pairs]
         return self._completed(pairs)
@@ -333,7 +335,9 @@ def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, g
     """
     if generate.arguments.get("singleResult") is None:
         source = next((each for each in additionals if each.get(generate.key) is not None), first)
-        source[generate.key], first[generate.key] = first.get(generate.key), source.get(generate.key)
+        grouped = source.get(generate.key)
+        source[generate.key] = first.get(generate.key)
+        first[generate.key] = grouped
         return
 
     def keys_of(name: str) -> list[str]:
@@ -349,7 +353,8 @@ def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, g
         return
     if has(source, "groupedResult"):
         for key in keys_of("groupedResult"):
-            source[key], target[key] = None, source[key]
+            target[key] = source[key]
+            source[key] = None
     elif not has(target, "error"):
         # The field `error` is shared by both prompts. If the source row lacks its single result, the error may be about
         # that prompt, so the source row keeps the error too.

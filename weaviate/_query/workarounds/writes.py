@@ -111,13 +111,15 @@ class StaleNullState(Workaround):
         replacements: list[tuple[JsonObject, JsonObject]] = []
         for clause, is_negated in null_conditions(request):
             wants_null = clause["valueBoolean"] != is_negated
-            if wrong := (yield from self._wrongly_indexed(request, clause, wants_null=wants_null)):
+            wrong = yield from self._wrongly_indexed(request, clause, wants_null=wants_null)
+            if wrong:
                 replacements.append((clause, _without(clause, wrong, is_negated=is_negated)))
         return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
 
     def _wrongly_indexed(self, request: ClassRequest, clause: JsonObject, *, wants_null: bool) -> StageFlow[list[str]]:
         name = property_of(clause) or ""
-        item = properties_by_name((yield from self.server.definition_if_known())).get(name)
+        definition = yield from self.server.definition_if_known()
+        item = properties_by_name(definition).get(name)
         if item is None or item["dataType"][0] not in {"text", "text[]"}:
             return []
         where = condition(name, "IsNull", valueBoolean=wants_null)
@@ -163,19 +165,22 @@ class UnindexedLength(Workaround):
         for clause, is_negated in _negated_lengths(request):
             unindexed = combined("Not", condition(property_of(clause) or "", "GreaterThanEqual", valueInt=0))
             try:
-                meant = yield from self._meant(clause, unindexed, is_negated=is_negated)
+                satisfying = yield from self._satisfying_uuids(clause, unindexed, is_negated=is_negated)
             except LookUpError as error:
                 self.server.skipped[self.name] = str(error)
-                meant = []
-            if meant is not None:
-                spared = combined("And", unindexed, combined("Not", by_uuids(meant)))
-                kept = (
-                    combined("Or", clause, spared) if is_negated else combined("And", clause, combined("Not", spared))
-                )
+                satisfying = []
+            if satisfying is not None:
+                spared = combined("And", unindexed, combined("Not", by_uuids(satisfying)))
+                if is_negated:
+                    kept = combined("Or", clause, spared)
+                else:
+                    kept = combined("And", clause, combined("Not", spared))
                 replacements.append((clause, kept))
         return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
 
-    def _meant(self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool) -> StageFlow[list[str] | None]:
+    def _satisfying_uuids(
+        self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool
+    ) -> StageFlow[list[str] | None]:
         """Return the uuids of the unindexed objects whose real length satisfies the possibly negated condition.
 
         Return None if the condition needs no change, because all unindexed objects satisfy it or there are none.
@@ -188,8 +193,8 @@ class UnindexedLength(Workaround):
         if rows is None:
             raise LookUpError(f"the server does not list the {number:,} objects that the index of lengths lacks")
         compare = COMPARISONS[clause["operator"]]
-        meant = [row for row in rows if compare(len(row[name] or ()), clause["valueInt"]) != is_negated]
-        return None if len(meant) == len(rows) else uuids_of(meant)
+        satisfying = [row for row in rows if compare(len(row[name] or ()), clause["valueInt"]) != is_negated]
+        return None if len(satisfying) == len(rows) else uuids_of(satisfying)
 
 
 def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
@@ -285,9 +290,10 @@ class OtherTexts(Workaround):
             return
         page, _ = yield from self.server.first_rows(" ".join([*exact.selection, UUID]), FEW, where=request.where)
         rows = dict(zip(uuids_of(page), page, strict=True))
-        matching, question = exact.decide(rows)
-        if question is not None:
-            matching += uuids_of((yield from self.server.rows(UUID, where=question, limit=len(rows))))
+        matching, follow_up = exact.decide(rows)
+        if follow_up is not None:
+            confirmed = yield from self.server.rows(UUID, where=follow_up, limit=len(rows))
+            matching += uuids_of(confirmed)
         for uuid in sorted(rows.keys() - set(matching)):
             for text in by_words:
                 if (other := _other_text(text, rows[uuid])) is not None:
