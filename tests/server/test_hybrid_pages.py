@@ -6,8 +6,10 @@ from collections import Counter
 import pytest
 
 from tests.local.conftest import prop, uid
+from tests.servers import NEWEST
 
-pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
+pytestmark = pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="the same as other forms")
+ON_FEWER_SERVERS = pytest.mark.not_for("1.30", NEWEST, reason="the same as the other servers")
 OBJECTS = 260
 OPEN = {"path": ["status"], "operator": "Equal", "valueText": "open"}
 SEARCH = {"query": "printer", "vector": [1.0, 0.5, 0.0, 0.0], "alpha": 0.5}
@@ -88,6 +90,7 @@ def test_without_a_depth_deep_pages_and_the_total_are_cut_with_a_warning(client,
 
 
 @pytest.mark.since("1.39")
+@ON_FEWER_SERVERS
 def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name):
     tickets = client.query.get(name, ["team"]).with_additional(["id", "score"])
     near = SEARCH | {"max_vector_distance": 1.0}
@@ -107,6 +110,7 @@ def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name)
     assert 100 < len(within) == total[0]["meta"]["count"] < OBJECTS
 
 
+@ON_FEWER_SERVERS
 def test_keyword_pages_repeat_objects_with_equal_scores_unless_they_have_a_depth(client, name):
     tickets = client.query.get(name, ["n"])
 
@@ -117,6 +121,7 @@ def test_keyword_pages_repeat_objects_with_equal_scores_unless_they_have_a_depth
     assert len({row["n"] for page in ranked for row in page}) == 20
 
 
+@ON_FEWER_SERVERS
 def test_pages_with_autocut_or_groups_and_more_than_100_groups_warn(client, name):
     near = client.query.get(name, ["n"]).with_near_vector(SEARCH["vector"]).with_limit(60)
     cut = near.copy().with_autocut(1)
@@ -134,7 +139,7 @@ def test_pages_with_autocut_or_groups_and_more_than_100_groups_warn(client, name
         assert len(rows(numbers)) == 100
 
 
-@pytest.mark.not_for("memory", "http_without_graphql", "file", reason="local mode counts all shards together")
+@pytest.mark.not_for("memory", reason="local mode counts all shards together")
 def test_counts_warn_if_the_shards_have_different_top_values(client, make_class):
     name = make_class(prop("tag", "text"), shardingConfig={"desiredCount": 2})
     client.batch.import_objects([{"tag": f"tag{n}"} for n in range(40)], name)
