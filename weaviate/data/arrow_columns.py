@@ -1,4 +1,4 @@
-"""Arrow tables of objects. The types of the columns come from the definition of the class."""
+"""Converts objects to Arrow tables. The class definition determines the types of the columns."""
 
 from __future__ import annotations
 
@@ -29,10 +29,11 @@ _TOO_PRECISE = re.compile(r"(\.\d{6})\d+")
 
 
 class ArrowColumns:
-    """The columns `id`, one for each property, and `vector` or one `vectors.NAME` for each named vector.
+    """The columns of an export: `id`, a column for each property, and `vector` or `vectors.NAME` for each vector.
 
-    Vectors are lists of fixed size, if `learn_dimensions` found a vector. Servers don't tell the number of dimensions.
-    With `has_twin`, the vector `default` is also in the column `vector`.
+    The server does not report the number of dimensions, so vector columns are fixed-size lists only if
+    `learn_dimensions` has found a vector. If `has_twin` is True, the named vector `default` is also copied to the
+    column `vector`.
     """
 
     has_twin = False  # pickles of 0.4.0 lack it
@@ -60,7 +61,7 @@ class ArrowColumns:
                 self._dimensions[name] = len(vector) // 4
 
     def table(self, objects: Sequence[JsonObject]) -> ArrowTable:
-        """Return the objects as a `pyarrow.Table`. Raises `ValueError` with the id of one that doesn't fit."""
+        """Return the objects as a `pyarrow.Table`. Raises `ValueError` with the uuid of an object that doesn't fit."""
         try:
             return self._table(objects)
         except (TypeError, ValueError, OverflowError) as error:
@@ -86,7 +87,10 @@ class ArrowColumns:
         return pa.table(columns)
 
     def packed_vector(self, item: JsonObject, name: str) -> bytes | list[bytes] | None:
-        """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
+        """Return an object's vector as the bytes of 32-bit floats, or None if the object lacks the vector.
+
+        A multi-vector is returned as a list of such bytes.
+        """
         vector: Any = vectors_of(item).get(name)
         if vector is None or isinstance(vector, bytes) or isinstance(vector[0], bytes):
             return cast("bytes | list[bytes] | None", vector)
@@ -98,7 +102,7 @@ class ArrowColumns:
 
 
 def unpacked(objects: Sequence[JsonObject]) -> list[JsonObject]:
-    """Return objects with their vectors as lists of numbers."""
+    """Return the objects with their vectors converted from bytes to lists of numbers."""
     vectors: list[bytes] = []
     for item in objects:
         with_each_vector(item, partial(_read_vector, vectors.append))
@@ -114,7 +118,7 @@ def _read_vector(read: Callable[[bytes], Any], vector: Any) -> Any:
 
 
 def _vectors(pa: Any, vectors: Sequence[bytes | None], dimensions: int | None) -> Any:
-    """Return vectors as an array. All have the same number of dimensions, unless that is None."""
+    """Return packed vectors as an Arrow array of lists. The lists have a fixed size unless `dimensions` is None."""
     missing = pa.array([vector is None for vector in vectors], pa.bool_())
     if dimensions is None:
         content, kind = b"".join(vector or b"" for vector in vectors), pa.list_(pa.float32())
@@ -127,7 +131,7 @@ def _vectors(pa: Any, vectors: Sequence[bytes | None], dimensions: int | None) -
 
 
 def _lists(pa: Any, vectors: Sequence[list[bytes] | None], dimensions: int | None) -> Any:
-    """Return multi-vectors as an array of lists."""
+    """Return packed multi-vectors as an Arrow array in which each value is a list of vectors."""
     rows = _vectors(pa, [row for vector in vectors for row in vector or ()], dimensions)
     offsets = pa.array([0, *accumulate(len(vector or ()) for vector in vectors)], pa.int32())
     return pa.ListArray.from_arrays(offsets, rows, mask=pa.array([vector is None for vector in vectors], pa.bool_()))
@@ -138,7 +142,7 @@ def _floats(pa: Any, content: bytes) -> Any:
 
 
 def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
-    """Return the values of a property as an array. Dates arrive as texts."""
+    """Return the values of a property as an Arrow array. Date strings become timestamps."""
     if _data_type(definition) not in PRIMITIVE_TYPES:
         values = [value and [reference["beacon"] for reference in value] for value in values]
     given = _type(pa, definition, pa.string())
@@ -146,13 +150,13 @@ def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
     try:
         return pa.array(values, given).cast(wanted)
     except pa.ArrowInvalid:
-        # Dates with more than 6 decimals, whole numbers above 2**53 as a number or coordinate, or dates in a missing
-        # object, which Arrow takes for empty texts.
+        # Arrow can't cast dates with more than 6 decimals, or integers above 2**53 in a number or coordinate. It also
+        # fails on the dates of a missing nested object, which it reads as empty strings. Convert these in Python.
         return pa.array([_converted(definition, value) for value in values], wanted)
 
 
 def _converted(definition: JsonObject, value: Any) -> Any:
-    """Return a value with the type and the precision of its Arrow type."""
+    """Convert a value to the Python type and precision that the Arrow type of its property requires."""
     if is_list(value):
         return [_converted(definition, item) for item in value]
     if value is None:
@@ -170,7 +174,10 @@ def _converted(definition: JsonObject, value: Any) -> Any:
 
 
 def _microseconds(date: str) -> int:
-    """Return the time since 1970. `datetime` has no year 0, but the calendar repeats after 400 years."""
+    """Return a date as microseconds since 1970.
+
+    `datetime` does not support the year 0. The calendar repeats every 400 years, so the year 400 is used and shifted.
+    """
     if date.startswith("0000"):
         return _microseconds(f"0400{date[4:]}") - timedelta(days=146_097) // timedelta(microseconds=1)
     moment = datetime.fromisoformat(_TOO_PRECISE.sub(r"\1", date))
@@ -178,7 +185,7 @@ def _microseconds(date: str) -> int:
 
 
 def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
-    """Return the Arrow type of a property."""
+    """Return the Arrow type of a property. `date` is the Arrow type to use for dates."""
     name = _data_type(definition)
     if name not in PRIMITIVE_TYPES:
         return pa.list_(pa.string())  # the beacons of references

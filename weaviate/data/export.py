@@ -33,7 +33,10 @@ B = TypeVar("B", bound="BackgroundThreads[UuidRange | None] | BackgroundTasks[Uu
 
 
 class ObjectBatch(Generic[T]):
-    """Objects of an export. Iterate over them, or convert them: all batches of an export have the same columns."""
+    """One batch of objects from an export. Iterate over the objects, or convert the batch to a table.
+
+    All batches of an export have the same columns.
+    """
 
     _selected: Sequence[str] | None = None  # pickles of 0.5.0 and earlier lack it
 
@@ -81,16 +84,16 @@ class ObjectBatch(Generic[T]):
         return self._columns.table(self._objects)
 
     def to_pandas(self) -> pd.DataFrame:
-        """Return a dataframe of pandas with the columns of `to_arrow`."""
+        """Return a pandas dataframe with the columns of `to_arrow`."""
         return _to_pandas(self.to_arrow())
 
     def to_polars(self) -> pl.DataFrame:
-        """Return a dataframe of polars with the columns of `to_arrow`."""
+        """Return a polars dataframe with the columns of `to_arrow`."""
         return _to_polars(self.to_arrow())
 
 
 class BaseExport(Generic[T, B]):
-    """The base of `Export` and `AsyncExport`, which only wait in different ways."""
+    """The shared logic of `Export` and `AsyncExport`, which differ only in how they wait for reads."""
 
     def __init__(
         self, background: B, reader: ObjectReader, parallel: int, resume: str | None, progress: bool | None
@@ -101,14 +104,14 @@ class BaseExport(Generic[T, B]):
         self._ranges = UuidRanges(parallel) if resume is None else _resumed(reader.name, resume, parallel)
         self._progress = progress
         self._bar = ExitStack()
-        weakref.finalize(self, self._bar.close)  # later, the progress bar may wait for a thread that does not exist
+        weakref.finalize(self, self._bar.close)  # if closed later, the bar may wait for a thread that has ended
         self._advance: Callable[[int], None] | None = None
         self._returned = 0
         self._has_started = self._is_closed = False
 
     @property
     def position(self) -> str | None:
-        """The place behind the last batch, for `export(..., resume=position)`. None if nothing is left."""
+        """The position after the last returned batch, for `export(..., resume=position)`. None if nothing is left."""
         ranges = self._ranges.position
         return None if ranges is None else f"{self._reader.name}:{ranges}"
 
@@ -126,13 +129,17 @@ class BaseExport(Generic[T, B]):
         while (part := self._ranges.take()) is not None:
             self._background.start(part, self._reader.read(part))
         if self._ranges.position is None:
-            if self._advance is None and is_shown(self._progress):  # faster than the count
+            if self._advance is None and is_shown(self._progress):  # the export finished before the count
                 self._show_progress(self._returned)
             self._stop()
         return not self._is_closed
 
     def _accept(self, part: UuidRange | None, result: Any, error: BaseException | None) -> ObjectBatch[T] | None:
-        """Return the batch of a read, or None if it found nothing. After an error, the next call reads it again."""
+        """Process the result of a background read, and return its batch, or None if it has no objects.
+
+        If `part` is None, the result is the object count for the progress bar. If reading a range failed, its error is
+        raised, and the range is read again when the iteration continues.
+        """
         if part is None:
             self._show_progress(result)
             return None
@@ -171,14 +178,14 @@ class BaseExport(Generic[T, B]):
         self._bar.close()
 
     def _joined(self, tables: Sequence[ArrowTable]) -> ArrowTable:
-        """Return one table. Without objects, it has the columns of the class."""
+        """Concatenate the tables. If there are none, return an empty table with the columns of the class."""
         if tables or self._reader.columns is None:
             return optional_package("pyarrow").concat_tables(tables)
         return self._reader.columns.table([])
 
 
 class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
-    """An iterator of batches. To leave it early, use it in a `with` statement or call `close`."""
+    """An iterator over the batches of an export. To stop early, use it in a `with` statement or call `close`."""
 
     def __init__(
         self, connection: Connection, reader: ObjectReader, parallel: int, resume: str | None, progress: bool | None
@@ -204,22 +211,23 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         return self._joined([batch.to_arrow() for batch in self])
 
     def to_pandas(self) -> pd.DataFrame:
-        """Return all objects as one dataframe of pandas."""
+        """Return all objects as one pandas dataframe."""
         return _to_pandas(self.to_arrow())
 
     def to_polars(self) -> pl.DataFrame:
-        """Return all objects as one dataframe of polars."""
+        """Return all objects as one polars dataframe."""
         return _to_polars(self.to_arrow())
 
     def plot(
         self, color: str | None = None, *, vector: str | None = None, limit: int = 5000, reducer: Reducer | None = None
     ) -> Figure:
-        """Draw the vectors as a map, and return a figure of plotly. It needs the extra "plot".
+        """Draw the vectors as a map, and return a plotly figure. This needs the extra "plot".
 
         `color`: the property that colors the points.
         `vector`: the name of the vector, if the class has several.
-        `limit`: the largest number of points. The rest of the class is not read.
-        `reducer`: places the points instead of PCA, such as `sklearn.manifold.TSNE()` or `umap.UMAP()`.
+        `limit`: the maximum number of points. The rest of the class is not read.
+        `reducer`: an algorithm that places the points instead of PCA, such as `sklearn.manifold.TSNE()` or
+        `umap.UMAP()`.
         """
         from weaviate.data.vector_map import VectorMap
 
@@ -274,11 +282,11 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
         return self._joined([batch.to_arrow() async for batch in self])
 
     async def to_pandas(self) -> pd.DataFrame:
-        """Return all objects as one dataframe of pandas."""
+        """Return all objects as one pandas dataframe."""
         return _to_pandas(await self.to_arrow())
 
     async def to_polars(self) -> pl.DataFrame:
-        """Return all objects as one dataframe of polars."""
+        """Return all objects as one polars dataframe."""
         return _to_polars(await self.to_arrow())
 
     async def plot(
@@ -307,7 +315,7 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
 
 
 def _resumed(class_name: str, position: str, parallel: int) -> UuidRanges:
-    """Return the ranges of a position."""
+    """Parse an export's `position` into the ranges left to read. Raises `ValueError` if it is not for this class."""
     name, _, ranges = check_type(position, str, "resume").partition(":")
     try:
         if name == class_name:
@@ -318,7 +326,7 @@ def _resumed(class_name: str, position: str, parallel: int) -> UuidRanges:
 
 
 def _to_pandas(table: ArrowTable) -> pd.DataFrame:
-    """Convert a table. Whole numbers and booleans get the types of pandas that have missing values."""
+    """Convert an Arrow table to a pandas dataframe, with nullable dtypes for integers and booleans."""
     pandas, arrow = optional_package("pandas"), optional_package("pyarrow")
     types = {arrow.int64(): pandas.Int64Dtype(), arrow.bool_(): pandas.BooleanDtype()}
     return cast("pd.DataFrame", table.to_pandas(types_mapper=types.get))

@@ -1,4 +1,4 @@
-"""Find all matches of a filter, one range of uuids after the other. The list of a class takes no filter."""
+"""Finds all matches of a filter, one range of uuids at a time, because the server's cursor accepts no filter."""
 
 from __future__ import annotations
 
@@ -24,24 +24,28 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]]"
-"""Returns whole objects for a filter and a limit, or None if they can't be read that way."""
+"""A function that returns complete objects for a filter and a limit, or None if it can't read them."""
 
 _FILLING = 0.7
-"""How full a batch of matches should be. If a range has too many, its matches are read again."""
+"""The target number of matches in a range, as a fraction of the limit. A range over the limit must be read again."""
 
 _SAMPLE = 500
 
 _BEFORE_DIGITS = ("{", "urn:uuid:")
-"""Servers accept uuids that begin so, and a REST batch indexes them as they were written."""
+"""Prefixes that the server accepts before the digits of a uuid. A REST batch indexes such a uuid as it was written."""
 
 _MOST_LETTERS = 3
-"""A prefix with more letters is asked for in lower and upper case, but not in each mix of both."""
+"""A uuid prefix with up to this many letters is searched in every mix of upper and lower case.
+
+A prefix with more letters is searched only in all lower case and all upper case.
+"""
 
 
 class Matches(NamedTuple):
-    """The matches before `end`, and the size of the range that will probably hold the next ones.
+    """The matches in one range of uuids.
 
-    `objects` has their uuids as keys. A value is None if the object was not read whole.
+    `objects` maps each uuid to its object, or to None if only the uuid was read. `end` is the uuid, as a number, at
+    which the next range starts. `step` is the estimated size of the range that holds the next batch of matches.
     """
 
     objects: Mapping[str, JsonObject | None]
@@ -50,9 +54,10 @@ class Matches(NamedTuple):
 
 
 class MatchFinder:
-    """Finds the matches of a checked filter. With `writes`, they are about to be changed.
+    """Finds the matches of a validated filter, one range of uuids at a time.
 
-    With `exact`, `where` is its wider filter, and None stands for all objects.
+    `writes` is True if the matches are about to be updated or deleted. With `exact`, the client compares whole texts,
+    and `where` is the wider filter that finds the candidates. `where=None` matches all objects.
     """
 
     def __init__(
@@ -80,7 +85,10 @@ class MatchFinder:
     def next_matches(
         self, part: UuidRange, limit: int, definition: JsonObject | None, read_objects: ReadObjects
     ) -> Flow[Matches]:
-        """Return the first matches of a range of uuids, at most `limit`. Pass the class if it was just read."""
+        """Return the first matches in a range of uuids, at most `limit`.
+
+        `definition` is the class definition if the caller has just read it. If it is None, the definition is fetched.
+        """
         if (right := self._right) is None:
             self._definition = definition or (yield from self._read_class())
             right = yield from self._right_filter()
@@ -105,7 +113,10 @@ class MatchFinder:
         return (yield from self._queries.write_filter(self._name, self._tenant, self._where, warns=means_words))
 
     def _find_among(self, where: JsonObject, uuids: list[str]) -> Flow[list[str]]:
-        """Return the uuids, of those given, that match a filter. For a read, the filter itself must name them."""
+        """Return the subset of `uuids` that matches a filter.
+
+        For a write, the filter is restricted to `uuids` here. For a read, `where` must already have that restriction.
+        """
         if self._writes:
             right = yield from self._queries.write_filter(self._name, self._tenant, where, uuids)
         else:
@@ -115,7 +126,10 @@ class MatchFinder:
         return list((yield from self._queries.find(self._name, self._tenant, right.where, len(uuids))))
 
     def _exact_matches(self, rows: dict[str, JsonObject]) -> Flow[dict[str, JsonObject | None]]:
-        """Return the candidates that match with whole texts as keys. Without `exact`, all candidates match."""
+        """Return the candidates that pass the comparison of whole texts, as a dict from uuid to None.
+
+        Without `exact`, all candidates pass.
+        """
         if self._exact is None:
             return dict.fromkeys(rows)
         matching, question = self._exact.decide(rows)
@@ -124,7 +138,10 @@ class MatchFinder:
         return dict.fromkeys(matching)
 
     def _read_class(self) -> Flow[JsonObject | None]:
-        """Return the class, or None if it is unknown. It is empty if it does not exist, which the query will say."""
+        """Return the class definition, or None if it can't be read.
+
+        If the class does not exist, the result is an empty dict, and the following query reports the error.
+        """
         try:
             found = yield from look_up_class(self._name)
         except UnexpectedStatusCodeException:
@@ -132,6 +149,7 @@ class MatchFinder:
         return found.definition if found.may_exist else {}
 
     def _find(self, where: JsonObject | None, part: UuidRange, limit: int, read_objects: ReadObjects) -> Flow[Matches]:
+        """Return the first matches in a range. Shrink the range until it has at most `limit` candidates."""
         end = _expected_end(part)
         attempt = 0
         while (scan := self._scan) is None:
@@ -157,14 +175,14 @@ class MatchFinder:
     def _read_whole(
         self, where: JsonObject | None, limit: int, read_objects: ReadObjects
     ) -> Flow[dict[str, JsonObject] | None]:
-        """Return at most `limit + 1` matches as whole objects. None if they have to be read as rows first."""
+        """Return at most `limit + 1` matches as complete objects by uuid, or None if `_read_rows` must be used."""
         if where is None or self._exact is not None or self._may_expire:
             return None
         objects = yield from read_objects(where, limit + 1)
         return None if objects is None else {item["id"]: item for item in objects}
 
     def _read_candidates(self, scan: RangeScan, part: UuidRange, limit: int) -> Flow[tuple[dict[str, JsonObject], int]]:
-        """Return the first objects that match the rest of a scan's filter, and the end of their range."""
+        """Return the first rows in a range that match `scan.rest`, and the end of the range that these rows cover."""
         end = _expected_end(part)
         attempt = 0
         while True:
@@ -178,12 +196,16 @@ class MatchFinder:
     def _read_rows(
         self, where: JsonObject | None, limit: int, properties: Sequence[str]
     ) -> Flow[tuple[dict[str, JsonObject], bool]]:
-        """Return some matches with some properties, and True if these are all and at most `limit`."""
+        """Return up to `limit + 1` matches by uuid with the given properties, and a flag.
+
+        The flag is True if the filter has at most `limit` matches, so that the rows are complete.
+        """
         number = 0
         if self._exact is not None:
             properties = [*properties, *self._exact.selection]
         if self._may_expire:
-            # Queries drop the expired objects from a finished page, but counts include them.
+            # Queries drop expired objects after the limit is applied, so a short page may be incomplete. Counts
+            # include expired objects.
             number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)
             definition = self._definition or {}
             if (date := expiry_filter(definition)) in properties_by_name(definition):
@@ -196,7 +218,7 @@ class MatchFinder:
         return self._definition is None or expiry_filter(self._definition) is not None
 
     def _cheaper_scan(self, where: JsonObject, part: UuidRange, limit: int) -> Flow[RangeScan | None]:
-        """Return a scan if a sample shows that it takes less time than the filter."""
+        """Return a `RangeScan` if a sample shows that it is faster than filtering on the server, and None otherwise."""
         if (scan := RangeScan.of(where, self._definition or {})) is None:
             return None
         try:
@@ -207,10 +229,11 @@ class MatchFinder:
         return scan if scan.is_cheaper(list(rows.values()), share, limit) else None
 
     def _within(self, where: JsonObject | None, start: int, end: int) -> Flow[JsonObject | None]:
-        """Return a filter for the matches in a range of uuids.
+        """Return the filter restricted to the uuids from `start` up to `end`.
 
-        Servers find prefixes fast. For `GreaterThan`, they read all uuids that are greater. Ranges should have round
-        ends, because for each prefix, servers copy all uuids that were written in the last minute:
+        The range is expressed as uuid prefixes, because the server finds prefixes quickly. For `GreaterThan`, it reads
+        all greater uuids. A range should have round ends so that it needs few prefixes, because for each prefix the
+        server copies all uuids that were written in the last minute:
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_memtable_collection.go#L25
         """
         if (start, end) == (0, END):
@@ -240,16 +263,17 @@ def _spellings(prefix: str) -> list[str]:
 
 
 def _expected_end(part: UuidRange) -> int:
-    """Return the end of the part of a range that probably holds one batch."""
+    """Return the end of the first section of a range that is expected to hold one batch of matches."""
     if part.step >= part.end - part.start:
         return part.end
     return min(part.end, boundary(part.start + part.step * 2 // 3, part.start + part.step * 5 // 4))
 
 
 def _earlier_end(uuids: Sequence[str], start: int, end: int, attempt: int) -> int:
-    """Return the next end to try for a range that had too many matches.
+    """Return a smaller `end` to try for a range that had too many matches.
 
-    The server chose which ones to return. They show where objects are, but the first ones may be missing.
+    `uuids` is an arbitrary subset of the matches, so it may lack the lowest uuids. Odd attempts estimate the new end
+    from `uuids`. Even attempts cut the range to between a quarter and a half of its size.
     """
     if attempt % 2 and len(uuids) > 1:
         numbers = sorted(map(uuid_number, uuids))
@@ -259,5 +283,5 @@ def _earlier_end(uuids: Sequence[str], start: int, end: int, attempt: int) -> in
 
 
 def _step(found: int, size: int, limit: int) -> int:
-    """Return the size of a range that fills a batch, after a range of `size` had `found` objects."""
+    """Estimate the size of the uuid range for the next batch, given that a range of `size` had `found` objects."""
     return int(size * min(8, _FILLING * limit / found)) if found else END

@@ -1,4 +1,4 @@
-"""Read objects by a search message, in the form that the REST API has for them."""
+"""Reads objects over the message API, and converts them to the format of the REST API."""
 
 from __future__ import annotations
 
@@ -23,14 +23,18 @@ if TYPE_CHECKING:
 
 
 def can_search(apis: ServerApis, columns: ArrowColumns) -> bool:
-    """Return False if messages are off, or if they lack some values of these columns."""
+    """Return True if the message API is available and can return all values of these columns."""
     return apis.has_messages and all(map(_is_whole_in_messages, columns.properties))
 
 
 def search_objects(
     apis: ServerApis, stored_name: str, columns: ArrowColumns, which: messages.SearchRequest
 ) -> Flow[tuple[Fallback, list[JsonObject] | None]]:
-    """Return the objects that `which` asks for, or None if the REST API has to answer. Raises `RefusedCall`."""
+    """Send the search request `which`, and return the `Fallback` of the attempt and the objects.
+
+    The objects are None if the caller must fall back to the REST API. Raises `RefusedCall` if the server rejects the
+    request.
+    """
     if not can_search(apis, columns):
         return Fallback(), None
     message: messages.SearchRequest = {
@@ -51,7 +55,7 @@ def search_objects(
 
 
 def _is_whole_in_messages(definition: JsonObject) -> bool:
-    """Return True if replies have a property as it is stored. They leave out the blobs in nested objects."""
+    """Return True if messages return a property completely. That excludes references and objects with nested blobs."""
     nested = properties_by_name(definition).values()
     return definition["dataType"][0] in PRIMITIVE_TYPES and all(
         item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
@@ -59,7 +63,10 @@ def _is_whole_in_messages(definition: JsonObject) -> bool:
 
 
 def _has_large_integers(results: Sequence[FoundObject]) -> bool:
-    """Return True for integers beyond 2**53. Weaviate 1.39 has other digits in messages, and 2**63 - 1 is negative."""
+    """Return True if any result has an integer beyond 2**53, which messages don't return correctly.
+
+    In Weaviate 1.39, such integers have different digits in a message, and 2**63 - 1 becomes negative.
+    """
     try:
         orjson.dumps([found.values for found in results], option=orjson.OPT_STRICT_INTEGER)
     except TypeError:
@@ -68,7 +75,7 @@ def _has_large_integers(results: Sequence[FoundObject]) -> bool:
 
 
 def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
-    """Return an object as the REST API does, which leaves out what has no value. Vectors stay 32-bit floats."""
+    """Convert a search result to the format of the REST API, which omits null values. Vectors stay packed as bytes."""
     metadata = found.metadata
     properties = {name: value for name, value in sorted(found.values.items()) if value is not None}
     for name, kind in found.kinds.items():

@@ -1,4 +1,4 @@
-"""The origin of an object in reads and writes: its uuid, its tenant, and whether it was read."""
+"""Tracks where an object comes from across reads and writes: its uuid, its tenant, and whether it was read."""
 
 from __future__ import annotations
 
@@ -24,10 +24,11 @@ if TYPE_CHECKING:
 
 
 def tenant_of(tenant: str | None, default: str | None, *subjects: object, targets: Iterable[object] = ()) -> str | None:
-    """Return the tenant of a call: the given one, that of its object, or `default`, which is that of the client.
+    """Return the tenant of a call: `tenant` if given, else the typed object's tenant, else the client's `default`.
 
-    `subjects` are the object and the class of the call, `targets` the objects that it refers to. A typed class without
-    tenants does not get the default. Only a given tenant may differ from that of an object: see `check_tenant`.
+    `subjects` are the object and the class of the call. `targets` are the objects that a reference points to. For a
+    typed class without multi-tenancy, the default is not used. Unless `tenant` is given, raises `ValueError` if the
+    objects and the default disagree about the tenant.
     """
     if tenant is not None:
         return tenant
@@ -43,9 +44,10 @@ def tenant_of(tenant: str | None, default: str | None, *subjects: object, target
 
 
 def check_tenant(item: object, implied: str | None) -> str | None:
-    """Return the tenant for a typed object or a row, in a call that names none. `implied` is that of the client.
+    """Return the tenant of a typed object or a row, or `implied` if the item has no tenant.
 
-    Raises `ValueError` if the item belongs to another tenant.
+    This is for calls without an explicit tenant. `implied` is the tenant that the call would use otherwise, such as the
+    client's default. Raises `ValueError` if the item belongs to a different tenant.
     """
     own: str | None = None
     if isinstance(item, TypedClass):
@@ -60,17 +62,23 @@ def check_tenant(item: object, implied: str | None) -> str | None:
 
 
 def is_stored_object(row: JsonObject) -> bool:
-    """Return True for an object as `data_object.get` and exports return it, rather than its properties."""
+    """Return True if a dict is a complete object as `data_object.get` returns it, and not only its properties."""
     return {"class", "id", "properties"} <= row.keys()
 
 
 def with_tenant(page: list[JsonObject], tenant: str | None, connection: BaseConnection) -> list[JsonObject]:
-    """Add the key "tenant", which servers leave out in lists. Clients without a tenant return the server's dicts."""
+    """Add the key "tenant" to each object, because the server omits it in lists.
+
+    If the client has no default tenant, the objects are returned unchanged.
+    """
     return page if tenant is None or connection.tenant is None else [item | {"tenant": tenant} for item in page]
 
 
 def warn_of_copy(data_object: object, tenant: str | None) -> None:
-    """Warn if a typed object that was read is added to a batch without a uuid, unless it goes to another tenant."""
+    """Warn that adding a typed object that was read from the server, without a uuid, stores a duplicate.
+
+    There is no warning if the object is added to a different tenant.
+    """
     if isinstance(data_object, TypedClass):
         from weaviate.classes.record import origin_of
 
@@ -80,7 +88,7 @@ def warn_of_copy(data_object: object, tenant: str | None) -> None:
 
 
 def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> None:
-    """Let an object of a typed class know its uuid and tenant."""
+    """Record the uuid and tenant on an object of a typed class after a write. Do nothing for other objects."""
     if isinstance(data_object, TypedClass):
         from weaviate.classes.record import mark_stored as mark
 
@@ -88,7 +96,7 @@ def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> No
 
 
 def page_with_default_vectors(page: list[JsonObject], connection: BaseConnection) -> Flow[list[JsonObject]]:
-    """Return objects that were read, with `vector` where the only vector of their class is `default`."""
+    """Return the objects with the named vector `default` also under `vector`, if it is their class's only vector."""
     names = {item["class"] for item in page if section(item, "vectors").keys() == {DEFAULT_VECTOR}}
     for name in sorted(names):
         catalog = Catalog.of(connection)
@@ -106,7 +114,10 @@ def read_as(
     tenant: str | None,
     connection: BaseConnection,
 ) -> Flow[Any]:
-    """Return `read(include=include)`, as an object of `class_name` if that is a typed class."""
+    """Read one object with `read(include=include)`, and return it, or None if it does not exist.
+
+    If `class_name` is a typed class, the result is an instance of that class.
+    """
     try:
         found = yield from read(include=include)
     except UnexpectedStatusCodeException as error:
@@ -146,9 +157,9 @@ def typed_page(
     arrays: bool = False,
     selected: Sequence[str] | None = None,
 ) -> list[Any]:
-    """Return the objects of a page, as objects of `class_name` if that is a typed class.
+    """Return the objects of a page, as instances of `class_name` if that is a typed class.
 
-    `arrays` is for vectors. `selected` names the properties that were read, if these are not all.
+    `arrays` converts the vectors to numpy arrays. `selected` names the properties that were read, or is None for all.
     """
     if arrays:
         page = [with_each_vector(item, as_array) for item in page]

@@ -1,4 +1,4 @@
-"""Read the objects of a class, or those that match a filter, one range of uuids after the other."""
+"""Reads the objects of a class, or the objects that match a filter, page by page in ranges of uuids."""
 
 from __future__ import annotations
 
@@ -46,16 +46,23 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 _MOST_OBJECTS = 9_999
-"""Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
+"""The maximum page size. By default, a server returns at most 10,000 objects (QUERY_MAXIMUM_RESULTS).
+
+A filtered read asks for one extra object to detect whether a range has more matches.
+"""
 
 _MATCHES_PER_PAGE = 1000
 
 _UUIDS_PER_PAGE = 10_000
-"""Uuids are small, and after an import each range costs the server much time."""
+"""The page size for reading only uuids. It is large because each range query is slow shortly after an import."""
 
 
 class Page(NamedTuple):
-    """The objects of a range before `end`, and the size of the range that will probably hold the next ones."""
+    """One page of objects from a range of uuids.
+
+    `end` is the uuid, as a number, at which the next page starts. `step` is the estimated size of the uuid range that
+    holds the next page.
+    """
 
     objects: list[JsonObject]
     end: int
@@ -63,14 +70,16 @@ class Page(NamedTuple):
 
 
 class ObjectReader:
-    """Reads objects in pages of at most `batch_size`. `columns` is None until the first page was read.
+    """Reads objects in pages of at most `batch_size`. `columns` is None until the first page is read.
 
-    The list of a class can start behind any uuid, but takes no filter. A filter can be combined with a range of uuids.
-    Where the server has messages, one reply has the properties and the vectors as bytes. Messages lack the beacons of
-    references, so that the REST API lists the objects of classes with references, and a message adds their vectors.
+    Without a filter, the reader lists the class with a cursor, which can start after any uuid but accepts no filter.
+    With a filter, the reader combines the filter with a range of uuids.
 
-    At the consistency levels QUORUM and ALL, the replicas are made equal before the first page.
-    With `exact`, the texts of the filter are compared as whole values.
+    If the server has the message API, one reply has the properties and the vectors as bytes. Messages lack the beacons
+    of references. So for a class with references, the REST API lists the objects and a message adds their vectors.
+
+    At the consistency levels QUORUM and ALL, the replicas are compared and repaired before the first page. With
+    `exact`, the texts of the filter are compared as whole values.
     """
 
     job = "the export"
@@ -122,20 +131,20 @@ class ObjectReader:
         return self._properties
 
     def include_vectors(self) -> None:
-        """Read all vectors, unless some were chosen or reading has begun."""
+        """Request all vectors. This has no effect if specific vectors were chosen or reading has begun."""
         if self.columns is None:
             self._vectors = self._vectors or True
 
     def read_only_uuids(self) -> None:
-        """Read only `id`, which can do without the definition of the class."""
+        """Switch to reading only uuids, which does not require the class definition."""
         self.columns, self._has_only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
-        """Return the first objects of a range, ordered by uuid. Waits for a restart."""
+        """Return the first page of objects in a range, ordered by uuid. If the server restarts, wait and retry."""
         return self.patience.retry_flow(partial(self._read_reconciled, part), self.name)
 
     def next_page(self) -> Flow[list[JsonObject]]:
-        """Return the objects behind those of the last call, and none at the end."""
+        """Return the next page of objects, or an empty list if no objects are left."""
         while self._rest.start < END:
             page = yield from self.read(self._rest)
             self._rest = UuidRange(page.end, step=max(page.step, 1))
@@ -167,7 +176,10 @@ class ObjectReader:
 
     @property
     def candidates(self) -> JsonObject | None:
-        """The filter that the server gets, None for all objects. With `exact`, call `exact_filter` first."""
+        """The filter that is sent to the server, or None for all objects.
+
+        With `exact`, this filter finds a superset of the matches, and `exact_filter` must be called first.
+        """
         return self._where if self._exact is None else self._exact.wider(self._connection.apis.release)
 
     def _read(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
@@ -178,7 +190,7 @@ class ObjectReader:
             else:
                 page = yield from self._read_matches(part, self._finder, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-            # The matches of a filter take one more.
+            # The server's maximum may be lower than the page size. A filtered read asks for one extra object.
             if (maximum := lower_limit(size + 1, error)) and size > 1:
                 self._batch_size = max(maximum - 1, 1)
                 return (yield from self._read(part, columns))
@@ -191,7 +203,7 @@ class ObjectReader:
         return page._replace(objects=with_tenant(objects, self.tenant, self._connection))
 
     def count(self) -> Flow[int | None]:
-        """Return the number of objects, None if the server doesn't tell."""
+        """Return the number of matching objects, or None if the server can't count them."""
         from weaviate._query.stages import QueryApi  # without a filter, reading needs no graphql-core
 
         if self._is_exact and self._where is not None:
@@ -218,12 +230,13 @@ class ObjectReader:
         return Reconciliation(self._connection, self.name, self.tenant, self.candidates, self._level)
 
     def _reconciled(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
+        """Read a page. At QUORUM and ALL, make sure that the replicas were compared and repaired first."""
         return read_page() if self._reconciliation is None else self._reconciliation.read(read_page)
 
     def _read_columns(self) -> Flow[ArrowColumns]:
-        """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
+        """Fetch the class definition and return the columns to read. Raises `ValueError` for unknown names."""
         definition = self._definition = yield from read_class(self.name)
-        self._stored_name = definition["class"]  # objects have that of their class, also behind an alias
+        self._stored_name = definition["class"]  # objects have the real class name, even if `name` is an alias
         properties = properties_by_name(definition)
         vectors = list(vectors_by_name(definition))
         if self._properties is not None:
@@ -242,15 +255,16 @@ class ObjectReader:
                 raise ValueError(f"{self.name} has no {kind} {name!r}, it has {', '.join(known) or 'none'}")
 
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
+        """Return the first page of objects in a range, for a read without a filter."""
         if self._properties is not None and not self._has_only_uuids:
             page = yield from self._read_chosen(part, columns)
             if page is not None:
                 return page
-        # Without vectors, JSON takes less CPU time. A message can't begin with the first uuid of all.
+        # Without vectors, JSON takes less CPU time than a message. A message's cursor can't include the lowest uuid.
         whole, after = None, uuid_before(part.start)
         if columns.vectors and self._properties is None and part.start and not expiry_filter(self._definition or {}):
             whole = yield from self._search(columns, limit=self._batch_size, after=after)
-        # Messages drop expired objects from a finished page. So only the list can show that a page is the last one.
+        # Messages drop expired objects after the limit is applied. So only a short REST page proves the end.
         if whole is not None and len(whole) < self._batch_size:
             whole = None
         include = self._include(columns)
@@ -265,15 +279,16 @@ class ObjectReader:
         return Page(objects, end, end - part.start)
 
     def _read_chosen(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page | None]:
-        """Return the first objects of a range by a message, which has only the chosen properties.
+        """Return the first page of a range over the message API, which transfers only the chosen properties.
 
-        None if messages can't be used or find nothing. Only the list of the class shows that no object is left.
+        Returns None if messages can't be used or find nothing. The caller then lists the class over the REST API,
+        because only that list proves that no object is left.
         """
-        if expiry_filter(self._definition or {}):  # messages drop expired objects from a finished page
+        if expiry_filter(self._definition or {}):  # messages drop expired objects after the limit is applied
             return None
         first = uuid_text(0)
         objects = yield from self._search(columns, limit=self._batch_size, after=uuid_before(part.start) or first)
-        if objects and not part.start:  # a message can only begin behind a uuid
+        if objects and not part.start:  # a cursor starts after a uuid, so look up the all-zero uuid separately
             before = yield from self._search(columns, limit=1, filters=uuid_filter([first]))
             objects = None if before is None else [*before, *objects][: self._batch_size]
         if not objects:
@@ -299,7 +314,10 @@ class ObjectReader:
         return (yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message)))
 
     def _read_by_uuids(self, uuids: list[str], columns: ArrowColumns) -> Flow[list[JsonObject]]:
-        """Return whole objects, by a message or from the list. GraphQL lacks large numbers."""
+        """Return the complete objects with these uuids, over the message API or else from the REST list.
+
+        GraphQL is not used, because it does not return large numbers correctly.
+        """
         searched = None
         if self._fallback.failure is None:
             searched = yield from self._search(columns, limit=len(uuids), filters=uuid_filter(uuids))
@@ -309,7 +327,7 @@ class ObjectReader:
         return (searched or []) + (yield from self._complete(listed, columns, include))
 
     def _search(self, columns: ArrowColumns, **which: Unpack[messages.SearchRequest]) -> Flow[list[JsonObject] | None]:
-        """Return objects by a message. None if messages are off, or if they lack some values of the class."""
+        """Return objects over the message API, or None if it is unavailable or can't return all values of `columns`."""
         place: messages.SearchRequest = {"collection": self.name, "tenant": self.tenant or ""}
         fallback, found = yield from search_objects(self._connection.apis, self._stored_name, columns, place | which)
         if fallback.failure is not None:
@@ -317,7 +335,7 @@ class ObjectReader:
         return found
 
     def _include(self, columns: ArrowColumns) -> str | None:
-        """Return what the REST API has to include. Messages have vectors in less time."""
+        """Return the `include` parameter for the REST API: "vector" only if messages, which are faster, are off."""
         return "vector" if columns.vectors and not self._connection.apis.has_messages else None
 
     def _complete(
@@ -339,7 +357,7 @@ class ObjectReader:
         return complete + (yield from self._pager.listed(changed, "vector"))
 
     def _selected(self, item: JsonObject) -> JsonObject:
-        """Remove what was not selected, because the REST API returns all properties and vectors."""
+        """Remove unselected properties and named vectors from an object, because the REST API returns all of them."""
         if self._properties is not None:
             given: JsonObject = item.get("properties") or {}
             item["properties"] = {name: given[name] for name in self._properties if name in given}
@@ -365,9 +383,10 @@ def _property_names(properties: Any) -> list[str]:
 
 
 class WriteTargets(ObjectReader):
-    """Reads the uuids of the objects that a delete or an update is about to change, in their order.
+    """Reads the uuids of the objects that a delete or an update is about to change, in ascending order.
 
-    Each range of uuids is read once, before its objects change. So it does not matter whether they still match.
+    Each range of uuids is read once, before its objects are changed. So pagination stays correct whether or not the
+    changed objects still match the filter.
     """
 
     def __init__(
@@ -397,11 +416,14 @@ class WriteTargets(ObjectReader):
         self.read_only_uuids()
         self._writes = True
         self.reads_ahead = any(len(each["path"]) > 1 for each in conditions(self._where))
-        """True if all uuids are read first. Through a reference, a change of one object can make another one match."""
+        """True if all uuids are read before the first write.
+
+        This is needed for a filter on a reference, because changing one object can then make another object match.
+        """
         self._pages = deque[str]()
 
     def next_uuids(self) -> Flow[list[str]]:
-        """Return the next uuids, and none at the end."""
+        """Return the next page of uuids, or an empty list if no uuids are left."""
         while (self.reads_ahead or not self._pages) and (page := (yield from self.next_page())):
             self._pages.append(" ".join(item["id"] for item in page))
         return self._pages.popleft().split() if self._pages else []
@@ -411,7 +433,11 @@ class WriteTargets(ObjectReader):
 
 
 class Cursor(ObjectReader):
-    """Reads one page after the other: from the list of the class, or with a filter as an export does."""
+    """Reads the pages of `data_object.iterate` in the order of their uuids.
+
+    The pages come from the REST list of the class. With a filter, or with chosen properties that the message API can
+    return, they are read in ranges of uuids, as in an export.
+    """
 
     job = "the iteration"
 
@@ -429,7 +455,7 @@ class Cursor(ObjectReader):
         after: str,
         include: str | None,
     ) -> None:
-        """Start behind the uuid `after`. `include` names the additional parts of objects."""
+        """Start after the uuid `after`, or at the beginning for "". `include` is the REST query parameter."""
         super().__init__(
             connection,
             class_name,
@@ -444,11 +470,11 @@ class Cursor(ObjectReader):
         self._pager.after, self._parts = after, include
         self._rest = UuidRange(uuid_number(after) + 1 if after else 0)
         self._uses_list: bool | None = None
-        if include not in {None, "vector"}:  # only the REST API has the other parts
+        if include not in {None, "vector"}:  # only the REST API can include anything besides vectors
             self.read_only_uuids()
 
     def next_objects(self) -> Flow[list[JsonObject]]:
-        """Return the next objects, and none at the end."""
+        """Return the next page of objects, or an empty list if no objects are left."""
         if self._uses_list is None:
             self._uses_list = yield from self._choose_list()
         if self._uses_list:
@@ -469,7 +495,7 @@ class Cursor(ObjectReader):
         return typed_page(self.class_name, page, self.tenant, arrays=self.returns_arrays, selected=self._properties)
 
     def _choose_list(self) -> Flow[bool]:
-        """Check the names of the chosen properties. Return True if the pages are those of the list of the class."""
+        """Return True if pages should come from the REST list of the class. Raises for an unknown chosen property."""
         if self._properties is not None:
             try:
                 columns = yield from self.patience.retry_flow(self._read_columns, self.name)
@@ -492,7 +518,7 @@ class Cursor(ObjectReader):
         except UnexpectedStatusCodeException as error:
             if self.columns is not None or not is_hidden(error):
                 raise
-            self.read_only_uuids()  # which needs no definition
+            self.read_only_uuids()  # the user may not read the class definition, and uuids don't need it
             page = yield from self.next_page()
         while page and self._has_only_uuids:
             listed = partial(self._pager.listed, [item["id"] for item in page], self._parts)

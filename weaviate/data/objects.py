@@ -38,7 +38,7 @@ T = TypeVar("T")
 
 
 def optional_class(class_name: ClassName | None, argument: str = "class_name") -> str | None:
-    """Return the name of a class, or None with a deprecation warning."""
+    """Return the name of a class. If `class_name` is None, emit a deprecation warning and return None."""
     if class_name is None:
         Warnings.class_name_missing(argument)
         return None
@@ -46,14 +46,18 @@ def optional_class(class_name: ClassName | None, argument: str = "class_name") -
 
 
 def typed_object(value: object) -> Model | None:
-    """Return `value` if it is an object of a typed class."""
+    """Return `value` if it is an object of a typed class, and None otherwise."""
     return cast("Model", value) if isinstance(value, TypedClass) else None
 
 
 def class_and_properties(
     data_object: AnyDict | Model, class_name: ClassName | None, tenant: str | None
 ) -> tuple[str, AnyDict]:
-    """Return the class and the properties to write. `ValueError` if they don't fit the typed class of the object."""
+    """Return the class name and the properties to write.
+
+    For an object of a typed class, raises `ValueError` if `class_name` names another class or a required tenant is
+    missing.
+    """
     if not isinstance(data_object, TypedClass):
         return _class_after_object(class_name), data_object
     from weaviate.classes.record import payload_of
@@ -62,7 +66,10 @@ def class_and_properties(
 
 
 def is_source(data_object: object, class_name: object) -> bool:
-    """Return True if the object is in a file or at a URL. Raises `TypeError` for a list, or a class given first."""
+    """Return True if `data_object` is a string, which is the path or URL of a JSON file.
+
+    Raises `TypeError` if `data_object` is a list, or if the caller swapped the object and the class name.
+    """
     if isinstance(data_object, str):
         _class_after_object(class_name)
     if isinstance(data_object, list):
@@ -71,12 +78,14 @@ def is_source(data_object: object, class_name: object) -> bool:
 
 
 def _class_after_object(class_name: Any) -> str:
+    """Return the class name. Raises `TypeError` for a dict, which suggests that the arguments were swapped."""
     if type(class_name) is dict:
         raise TypeError('class_name must be str, dict was given: the object comes first, as in ({...}, "Article")')
     return class_name_of(class_name)
 
 
 def _class_of(typed: Model, class_name: ClassName | None, tenant: str | None) -> str:
+    """Return the class name of a typed object. Raises `ValueError` if `class_name` differs or a tenant is missing."""
     name = type(typed).__collection__
     if class_name is not None and class_name_of(class_name) != name:
         raise ValueError(f"the object is of class {name}, not {class_name_of(class_name)}: leave class_name out")
@@ -86,7 +95,7 @@ def _class_of(typed: Model, class_name: ClassName | None, tenant: str | None) ->
 
 
 def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
-    """Return the name of a cross-reference: "hasAuthors", also for `Article.has_authors`."""
+    """Return the server's name of a cross-reference: "hasAuthors" for both "hasAuthors" and `Article.has_authors`."""
     if isinstance(reference, str) or not hasattr(reference, "on"):
         return check_type(reference, str, "from_property_name")
     from weaviate.classes.expressions import own_name
@@ -162,8 +171,8 @@ def update_body(
 ) -> tuple[JsonObject, dict[str, list[JsonObject]]]:
     """Return the body that updates an object, and the references to replace.
 
-    For an object of a typed class, these are the properties that changed since it was read. References in a dict are
-    part of the body. Servers append them, as in v3.
+    For an object of a typed class, both contain only the properties that changed since the object was read. For a dict,
+    references stay in the body, and the server appends them to the stored references, as in v3.
     """
     if typed := typed_object(data_object):
         from weaviate.classes.record import changes_of, uuid_of
@@ -174,7 +183,10 @@ def update_body(
 
 
 def include_value(names: Any, argument: str, *, with_vector: bool = False) -> str | None:
-    """Return the parts of an object that servers leave out by default, as one query parameter."""
+    """Return the value of the query parameter `include`, such as "classification,vector", or None if it is empty.
+
+    `names` are the parts of an object that the server omits by default. `argument` is their name in error messages.
+    """
     if isinstance(names, (str, type)) and argument == "additional_properties":
         name = f'"{names}"' if isinstance(names, str) else names.__name__
         raise TypeError(
@@ -213,10 +225,10 @@ def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
 
 
 def create_object(body: JsonObject, consistency_level: str | None, data_object: object = None) -> Flow[str]:
-    """Create an object and return its uuid. If `data_object` is of a typed class, it gets the uuid.
+    """Create an object and return its uuid. If `data_object` is of a typed class, record the uuid on it.
 
-    If the request was retried and the uuid exists, an earlier attempt may have stored the object. It did if the stored
-    object is the same.
+    Raises `ObjectAlreadyExistsException` if the uuid is taken. If the request was retried, an earlier attempt may have
+    stored the object. So after a retry, the call succeeds if the stored object equals `body`.
     """
     body = yield from fit_vectors(body)
     response = yield from _write(operations.objects_create.build(body=body, consistency_level=consistency_level))
@@ -236,7 +248,10 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
 
 
 def _write(operation: Operation[Any]) -> Flow[Response]:
-    """Send a write, and again if auto-schema lost the race for its class: that happens before anything is stored."""
+    """Send a write, and retry if another request created the class while auto-schema tried to create it.
+
+    The retry is safe, because this error occurs before anything is stored.
+    """
     for _ in range(RACES):
         response = yield operation
         if response.status_code < 400 or not is_name_taken(response.text):
@@ -250,9 +265,9 @@ def update_object(
     consistency_level: str | None,
     data_object: object = None,
 ) -> Flow[None]:
-    """Merge properties into an object, and replace the references of these properties.
+    """Merge the properties in `body` into an object, and replace the references of each property in `references`.
 
-    Servers append the references of a merge, so each property with references takes a request of its own.
+    The server appends the references in a merge, so each reference property is replaced by a separate request.
     """
     body = yield from fit_vectors(body)
     class_name, uuid, tenant = body["class"], body["id"], body.get("tenant")
@@ -270,7 +285,7 @@ def update_object(
 
 
 def replace_object(body: JsonObject, consistency_level: str | None, data_object: object = None) -> Flow[None]:
-    """Replace an object. A typed object that was read keeps the vectors that no vectorizer makes."""
+    """Replace an object. If `data_object` is a typed object that was read, keep its user-provided vectors."""
     class_name, uuid = body["class"], body["id"]
     if typed := typed_object(data_object):
         from weaviate.classes.record import origin_of
@@ -286,7 +301,10 @@ def replace_object(body: JsonObject, consistency_level: str | None, data_object:
 
 
 def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[JsonObject]:
-    """Add the stored vectors that the body lacks. Those of a vectorizer are left out, so that they fit the new text."""
+    """Return the body with the stored user-provided vectors that it lacks.
+
+    The vectors of a vectorizer are left out, so that the server computes them again from the new text.
+    """
     stored = yield from get_object(
         body["id"], body["class"], include="vector", consistency_level=consistency_level, tenant=body.get("tenant")
     )
@@ -295,7 +313,7 @@ def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[J
     if stored is None or not kept:
         return body
     vectors = vectors_by_name((yield from read_class(stored["class"], suggest=False)))
-    if UNNAMED in given and UNNAMED not in vectors:  # it stands for the only named vector
+    if UNNAMED in given and UNNAMED not in vectors:  # the given unnamed vector replaces the only named vector
         return body
     own = {name: vector for name, vector in kept.items() if module_of(vectors.get(name, {})) == "none"}
     return _body(body["class"], body["properties"], body["id"], own | given or None, body.get("tenant"))
@@ -322,7 +340,7 @@ def validate_object(body: JsonObject) -> Flow[JsonObject]:
 
 
 class ReferenceSource(NamedTuple):
-    """A property of an object that holds references."""
+    """The object and property that references start from, with the consistency level and tenant of the request."""
 
     class_name: str | None
     uuid: str
@@ -345,7 +363,7 @@ def change_references(
 def _expect_object(
     response: Response, action: str, class_name: str | None, uuid: str, tenant: str | None, status: int
 ) -> None:
-    """Raise unless the server answered with this status. The error names the object."""
+    """Raise an error that names the object, unless the response has the expected status."""
     place = f"{class_name or 'object'} {uuid}" + ("" if tenant is None else f" of tenant {tenant}")
     if response.status_code == 404:
         place += " does not exist: create it first, or check its uuid, class and tenant"

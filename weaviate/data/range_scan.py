@@ -1,7 +1,8 @@
-"""Compare the ranges of a filter in the client, so that reading all matches takes linear time.
+"""Evaluates the range conditions of a filter in the client, so that reading all matches takes linear time.
 
-For each page, a server reads every value of a range, unless the property has a range index. With many values and many
-pages, it is faster to read the other objects too.
+For a condition such as `price > 10`, the server reads every value in the range again for each page, unless the property
+has a range index. With many values and many pages, it is faster to also fetch the objects outside the range and discard
+them in the client.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
-# Costs, in the time that a server takes for one value of a range.
+# Estimated costs. The unit is the time that the server needs to read one value of a range.
 _OBJECT_COST = 5
 _REQUEST_COST = 1000
 
@@ -44,14 +45,18 @@ class _Range(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RangeScan:
-    """A filter in two parts: the server finds the candidates by `rest`, and the client checks their `ranges`."""
+    """A filter split in two: the server finds candidates with `rest`, and the client checks the `ranges`."""
 
     ranges: tuple[_Range, ...]
     rest: JsonObject | None
 
     @classmethod
     def of(cls, where: JsonObject, definition: JsonObject) -> RangeScan | None:
-        """Divide a checked filter. Return None if it has no slow range that all matches must be in."""
+        """Split a validated filter into its slow range conditions and the rest.
+
+        A range condition is slow if its property has no range index. Returns None if the filter has no slow range
+        condition that every match must satisfy.
+        """
         ranges: list[_Range] = []
         others: list[JsonObject] = []
         for clause in required_filters(where):
@@ -73,7 +78,10 @@ class RangeScan:
         return all(each.matches(row) for each in self.ranges)
 
     def is_cheaper(self, sample: Sequence[JsonObject], share: float, batch_size: int) -> bool:
-        """Return True if the scan is faster than the whole filter. `sample` is that `share` of all candidates."""
+        """Return True if the scan is estimated to be faster than sending the whole filter to the server.
+
+        `sample` has some of the candidates, and `share` is the fraction of all candidates that it represents.
+        """
         pages = sum(map(self.matches, sample)) / share / batch_size
         values = sum(len({row[each.name] for row in sample if each.matches(row)}) for each in self.ranges)
         return pages * values > len(sample) * (_OBJECT_COST + _REQUEST_COST / batch_size)

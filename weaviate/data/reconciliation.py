@@ -1,4 +1,4 @@
-"""Make the replicas of a class equal before it is listed. `weaviate._server.replicas` explains the requests."""
+"""Compares and repairs the replicas of a class before it is read. See `weaviate._server.replicas` for the requests."""
 
 from __future__ import annotations
 
@@ -38,17 +38,18 @@ _UNKNOWN_NODES = Answering(frozenset(), is_complete=False)
 
 
 class _Compared(NamedTuple):
-    """A class whose replicas were made equal on some nodes only."""
+    """A class whose replicas were compared while some nodes did not respond. `nodes` are the nodes that responded."""
 
     definition: JsonObject
     nodes: frozenset[str]
 
 
 class Reconciliation:
-    """Makes the replicas of a class equal in the objects that match a filter on any of them.
+    """Repairs the replicas of a class, so that they agree on every object that matches a filter on any replica.
 
-    Then it does not matter which one lists them. At QUORUM, that includes all replicas if they answer, because a load
-    balancer may pick any. Otherwise a majority is compared, and again when a node returns. Threads may share it.
+    After the repair, it does not matter which replica lists the objects. Even at QUORUM, all replicas are compared if
+    they all respond, because a load balancer may pick any of them. Otherwise a majority is compared, and the comparison
+    is repeated when a node comes back. Threads may share an instance.
     """
 
     def __init__(
@@ -58,7 +59,11 @@ class Reconciliation:
         self._incomplete: list[_Compared] | None = None  # None until the comparison
 
     def read(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
-        """Return a page that comes from a compared replica. Raises `ReplicasUnknownError` if too few answer."""
+        """Compare the replicas if necessary, and return the result of `read_page`.
+
+        If a missing node has come back, the comparison and the read are repeated. Raises `ReplicasUnknownError` if too
+        few replicas respond.
+        """
         while True:
             if (incomplete := self._incomplete) is None:
                 incomplete = self._incomplete = yield from self._reconcile(self._name, self._where)
@@ -75,17 +80,21 @@ class Reconciliation:
         return False
 
     def _reconcile(self, name: str, where: JsonObject | None) -> Flow[list[_Compared]]:
-        """Compare a class and those that its filter leads to. Return the ones of which a replica was missing."""
+        """Compare and repair the replicas of a class, and of the classes that its filter references.
+
+        Returns the classes for which a replica did not respond.
+        """
         found = yield from look_up_class(name)
         if found.definition is None and found.may_exist:
             self._warn(name, f"comparing the replicas of {name} needs the permission read_collections")
             return []
-        definition = found.definition or (yield from read_class(name))  # which raises
+        definition = found.definition or (yield from read_class(name))  # raises for a missing class
         others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
         incomplete: list[_Compared] = []
         for other in others:
             incomplete += yield from self._reconcile(other, None)
-        # A dry run finds nothing by a geo filter, and follows references on the replica that it runs on.
+        # The comparison finds the matches with a dry run of a batch delete. A dry run finds nothing for a geo filter,
+        # and resolves references only on its own replica. For these filters, the whole class is compared.
         is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions(where))
         if replication_factor(definition) > 1:
             try:
@@ -118,7 +127,7 @@ class Reconciliation:
         try:
             return (yield from replicas.check_nodes(definition, self._level, self._tenant_of(definition)))
         except UnexpectedStatusCodeException as error:
-            # Servers answer 404 while a node has not loaded the class, and 1.30 answers 500 while one is down.
+            # The server returns 404 while a node has not loaded the class, and 1.30 returns 500 while a node is down.
             if error.status_code not in {404, 500} or self._level == "ALL":
                 raise
             return _UNKNOWN_NODES
@@ -141,14 +150,17 @@ class Reconciliation:
 def matches_on_replicas(
     connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, level: str
 ) -> MatchesOnAnyReplica:
-    """Return the matches of a checked filter on any of the replicas that a level asks."""
+    """Return a reader for the objects that match a validated filter on any replica that is asked at `level`."""
     return MatchesOnAnyReplica(name, tenant, where, partial(_dry_run, connection, name, tenant, level))
 
 
 def _dry_run(
     connection: BaseConnection, name: str, tenant: str | None, level: str, where: JsonObject
 ) -> Flow[JsonObject]:
-    """Ask the REST API, which refuses a key for one tenant, and then by a message."""
+    """Find the matches of a filter with a dry run of a batch delete.
+
+    The REST API rejects an API key that has permissions for only one tenant. In that case, use the message API.
+    """
     try:
         return (yield from replicas.dry_run_by_rest(name, tenant, level, rest_where(where)))
     except ComparisonRefusedError:
@@ -163,7 +175,7 @@ def _dry_run(
 def _dry_run_by_message(
     connection: BaseConnection, name: str, tenant: str, level: str, where: JsonObject
 ) -> Flow[JsonObject | None]:
-    """Return the reply, or None if messages don't arrive or are refused too."""
+    """Send the dry run over the message API. Return None if that API is unreachable or also denies permission."""
     message = deletion_message(name, tenant, level, where) | {"dryRun": True}
     try:
         fallback, reply = yield from Fallback.attempt(connection.apis, call("BatchDelete", message))
@@ -173,7 +185,7 @@ def _dry_run_by_message(
         return None
     except RefusedCall as refusal:
         raise WeaviateGraphQLError([{"message": str(refusal)}], None) from None
-    if isinstance(fallback.failure, Response) and will_pass(fallback.failure):  # an outage is no missing permission
+    if isinstance(fallback.failure, Response) and will_pass(fallback.failure):  # an outage is not a permission error
         raise unexpected_status(fallback.failure, f"Find the objects on the replicas of {name}")
     return reply
 
@@ -181,7 +193,10 @@ def _dry_run_by_message(
 def repair_replicas(
     connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None = None, level: str = "ALL"
 ) -> Flow[dict[str, str]]:
-    """Give the replicas the newest version of each match of a checked filter. Return the reasons where that fails."""
+    """Update the replicas to the newest version of each object that matches a validated filter.
+
+    Returns a dict from uuid to reason for the objects that could not be repaired.
+    """
     failed: dict[str, str] = {}
     queries, matches = QueryApi(connection), matches_on_replicas(connection, name, tenant, where, level)
     while (part := (yield from matches.next_part())) is not None:
@@ -195,7 +210,7 @@ def repair_replicas(
 def consistent_uuids(
     queries: QueryApi, name: str, tenant: str | None, uuids: Sequence[str], level: str = "ALL"
 ) -> Flow[set[str]]:
-    """Return those of the uuids of which the replicas have the same version.
+    """Return the subset of `uuids` for which the replicas have the same version of the object.
 
     This uses a filter, so it misses objects whose uuids a REST batch has indexed in mixed case or without hyphens.
     """
@@ -206,9 +221,9 @@ def consistent_uuids(
 
 
 def consistent_after(queries: QueryApi, name: str, tenant: str | None, after: str, limit: int) -> Flow[set[str]]:
-    """Return the uuids on which all replicas agree, of the `limit` objects that follow the uuid `after`.
+    """Check the next `limit` objects after the uuid `after`, and return the uuids on which all replicas agree.
 
-    The first ones follow "". This uses a cursor, so it does not matter how a uuid was indexed.
+    Pass "" as `after` to start at the beginning. This uses a cursor, so it does not matter how a uuid was indexed.
     """
     query = GetQuery[Any](name, None, None).with_additional(["id", "isConsistent"]).with_consistency_level("ALL")
     query.with_limit(limit)
@@ -229,7 +244,7 @@ def _not_comparable(name: str, error: WeaviateGraphQLError) -> ReplicasUnknownEr
 
 
 def unrepaired(name: str, count: int) -> str:
-    """Return the error for objects that `repair_replicas` left different."""
+    """Return the error message for `count` objects whose replicas still differ after `repair_replicas`."""
     return (
         f"the replicas of {name} differ in {count_text(count)}, and the server does not decide which is right. "
         "Write or delete them again at the consistency level ALL"

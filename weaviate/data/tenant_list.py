@@ -1,7 +1,8 @@
-"""Lists and vectors for a key that may read only some tenants, or only data.
+"""Fallbacks for listing objects and reading vectors with an API key that has limited permissions.
 
-The REST API lists objects only for a key that may read all tenants. Queries and single objects need no more than the
-tenant that they name: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
+Such a key may read only some tenants, or only data and no class definitions. The REST API lists objects only for a key
+that may read all tenants. Queries and single-object reads need permission only for the tenant that they name:
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
 """
 
 from __future__ import annotations
@@ -34,10 +35,10 @@ _REQUESTS_AT_ONCE = 4
 
 
 class TenantPager(Pager):
-    """A pager that uses messages once the REST API has refused the list of a tenant.
+    """A pager that falls back to the message API after the REST API has returned 403 for the list of a tenant.
 
-    Where a message lacks values, such as references, a query finds the uuids, and each object takes a request.
-    `properties` are those that the caller needs, None for all.
+    If messages can't return all values, such as references, a query finds the uuids, and each object is fetched with
+    its own request. `properties` names the properties that the caller needs, or is None for all.
     """
 
     def __init__(
@@ -54,7 +55,7 @@ class TenantPager(Pager):
         self._definition: JsonObject | None = None
 
     def page(self, after: str, include: str | None = None, *, most: int | None = None) -> Flow[list[JsonObject]]:
-        """Return the objects that follow a uuid. Only the last page is short."""
+        """Return the page of objects after the uuid `after`. Only the last page has fewer objects than the limit."""
         if (refusal := self._refusal) is None:
             try:
                 return (yield from super().page(after, include, most=most))
@@ -73,7 +74,7 @@ class TenantPager(Pager):
         return (yield from self.page(after, include, most=most))
 
     def listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
-        """Return the objects with these uuids, which are in order. Deleted objects are missing."""
+        """Return the objects with these uuids, which must be sorted. Objects that no longer exist are left out."""
         if self._refusal is None:
             return super().listed(uuids, include)
         return _get_each(self._connection, self.class_name, self.tenant, uuids, include)
@@ -104,12 +105,13 @@ class TenantPager(Pager):
         return found and unpacked(found)
 
     def _next_uuids(self, after: str, limit: int) -> Flow[list[str]]:
-        """Return some of the uuids that follow one, without a gap. There are none only at the end."""
+        """Return up to `limit` consecutive uuids after the uuid `after`. The list is empty only at the end."""
         arguments = {"class": self.class_name, "tenant": self.tenant, "after": after}
         uuids = yield from _find_uuids(self._connection, arguments | {"limit": limit})
         if uuids or not expiry_filter(self._definition or {}):
             return uuids
-        # Queries drop expired objects from a finished page, but counts include them.
+        # Queries drop expired objects after the limit is applied, so an empty page may not be the end. Counts include
+        # expired objects, so raise the limit until a uuid appears or the limit reaches the count.
         from weaviate._query.stages import QueryApi
 
         where = {"path": ["id"], "operator": "GreaterThan", "valueText": after} if after else None
@@ -122,14 +124,17 @@ class TenantPager(Pager):
 
 
 def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[JsonObject]:
-    """Return what the REST API has for these arguments of a list."""
+    """Emulate the REST list of objects with a query and single-object reads. `arguments` are its query parameters."""
     uuids = yield from _find_uuids(connection, arguments)
     objects = yield from _get_each(connection, arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
     return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
 
 
 def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
-    """Run the queries for a list. If the key or the server rules them out too, raise the refusal of the list."""
+    """Run a fallback flow and return its result. If the fallback is also forbidden or unavailable, raise `refusal`.
+
+    `refusal` is the error of the original REST request.
+    """
     try:
         return (yield from flow)
     except UnexpectedStatusCodeException as error:
@@ -188,9 +193,12 @@ def vectors_after_refusal(
     tenant: str | None,
     refusal: UnexpectedStatusCodeException,
 ) -> Flow[JsonObject | None]:
-    """Read an object without `include`, and its vectors by a message. Raises `refusal` if that does not help.
+    """Read an object again after the REST API denied `include="vector"`, and fetch its vectors over the message API.
 
-    The REST API needs the permission to read the class for any `include`, and a message only that for data:
+    `refusal` is the error of the first read. It is raised if it has another cause, or if the fallback fails too.
+
+    For any `include`, the REST API requires the permission to read the class. A message only requires the permission to
+    read data:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_objects.go#L166-L178
     """
     if not (include == "vector" and refusal.status_code == 400 and is_forbidden(str(refusal))):
@@ -214,6 +222,6 @@ def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | 
         "filters": uuid_filter([item["id"]]),
         "limit": 1,
     }
-    all_vectors = ArrowColumns([], [UNNAMED])  # servers return the named ones with it
+    all_vectors = ArrowColumns([], [UNNAMED])  # the server returns the named vectors along with the unnamed vector
     _, found = yield from search_objects(connection.apis, item["class"], all_vectors, which)
     return unpacked(found)[0] if found else None

@@ -1,4 +1,4 @@
-"""Objects of pydantic models as the properties of writes. pydantic is imported only by programs that use it."""
+"""Converts pydantic models to the properties of a write. pydantic is imported only if the program uses it."""
 
 from __future__ import annotations
 
@@ -25,12 +25,15 @@ def is_pydantic(value: object) -> bool:
 def plain_object(
     data_object: object, class_name: ClassName | None, uuid: UUID | None, *, only_given: bool = False
 ) -> tuple[Any, UUID | None]:
-    """Return the properties of a pydantic model, or any other object as it is. `uuid` comes before its own."""
+    """Return the data to write and its uuid. A pydantic model becomes a dict, and other objects are unchanged.
+
+    The argument `uuid` takes precedence over the object's own uuid. `only_given` leaves out a model's unset fields.
+    """
     if not is_pydantic(data_object):
         return data_object, own_uuid(data_object) if uuid is None else uuid
     properties = model_properties(data_object, class_name, only_given=only_given)
     own = properties.pop("id", None)
-    if own is None and isinstance(class_name, type) and "uuid" in properties:  # as `into` fills it
+    if own is None and isinstance(class_name, type) and "uuid" in properties:  # `into` puts the uuid there
         from weaviate.classes.record import find_property
 
         own = None if find_property(cast("Any", class_name), "uuid") else properties.pop("uuid")
@@ -38,7 +41,7 @@ def plain_object(
 
 
 def own_uuid(data_object: object) -> str | None:
-    """Return the uuid of `Ticket(uuid=...)`, and None for any other object."""
+    """Return the uuid that a typed object was constructed with, as in `Ticket(uuid=...)`, and None otherwise."""
     if type(data_object) is dict or not isinstance(data_object, TypedClass):
         return None
     from weaviate.classes.record import given_uuid
@@ -47,7 +50,7 @@ def own_uuid(data_object: object) -> str | None:
 
 
 def row_names(class_name: object, connection: BaseConnection) -> RowNames | None:
-    """Return what maps and checks the names of rows, if the class is a typed one."""
+    """Return the `RowNames` that converts and checks dict keys for a typed class, or None for a plain class name."""
     if not (isinstance(class_name, type) and issubclass(class_name, TypedClass)):
         return None
     from weaviate.classes.row_names import RowNames
@@ -56,9 +59,11 @@ def row_names(class_name: object, connection: BaseConnection) -> RowNames | None
 
 
 def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:
-    """Remove and return the references that an update by a pydantic model replaces. Servers would append them.
+    """Remove the references from the `properties` of a pydantic model, and return them so that they can be replaced.
 
-    Those to several classes stay, because a result of `into` has only the targets of the classes that it names.
+    The server would append references that stay in a patch. References to several classes are not removed: a result of
+    `into` has only the targets of the classes that its model names, so replacing would lose the other targets. The
+    result is empty unless `data_object` is a pydantic model and `class_name` is a typed class.
     """
     if not (is_pydantic(data_object) and isinstance(class_name, type)):
         return {}
@@ -70,10 +75,10 @@ def pop_references(properties: JsonObject, data_object: object, class_name: Any)
 
 
 def model_properties(item: Any, class_name: ClassName | None = None, *, only_given: bool = False) -> JsonObject:
-    """Return an object of a pydantic model as a dict, with the aliases of its fields.
+    """Return a pydantic model as a dict whose keys are the aliases of its fields.
 
-    A typed class turns Python's names into the server's, as do `require` and `pick`. `only_given` leaves out the fields
-    that have their default.
+    Python names are converted to the server's property names if `class_name` is a typed class, or if the model uses
+    `require` or `pick`. `only_given` leaves out the fields that were not set explicitly.
     """
     include = item.model_fields_set if only_given else None
     values: JsonObject = _plain(item.model_dump(by_alias=True, include=include))
@@ -85,7 +90,10 @@ def model_properties(item: Any, class_name: ClassName | None = None, *, only_giv
 
 
 def _plain(value: Any) -> Any:
-    """Return JSON values. Floats and datetimes stay, so that NaN and a missing time zone are refused as in dicts."""
+    """Convert a value of a pydantic model to a value that the client can serialize as JSON.
+
+    Floats and datetimes are unchanged, so that NaN and a missing time zone raise the same errors as in a dict.
+    """
     if value is None or isinstance(value, (str, int, float, datetime.date)) or hasattr(value, "tolist"):
         return value
     if is_mapping(value):
@@ -94,7 +102,7 @@ def _plain(value: Any) -> Any:
         return [_plain(item) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
         return base64.b64encode(value).decode()
-    if isinstance(value, Decimal):  # one that a float would change is refused, as in dicts
+    if isinstance(value, Decimal):  # a Decimal that would lose precision is kept, and raises later as in a dict
         return float(value) if Decimal(str(float(value))) == value else value
     from pydantic_core import to_jsonable_python
 

@@ -1,4 +1,4 @@
-"""The uuids that an export has not read yet, as ranges that are read at the same time."""
+"""Tracks the uuids that an export has not read yet, as ranges that can be read in parallel."""
 
 from __future__ import annotations
 
@@ -8,17 +8,18 @@ from itertools import pairwise
 from weaviate._core.uuids import uuid_text
 
 END = 2**128
-"""The number after the last uuid."""
+"""The exclusive end of all uuids as numbers: the highest uuid plus 1."""
 
 _MOST_BATCHES = 100_000
-"""The size of a range if it seems to hold more batches: then the uuids are not spread evenly."""
+"""The maximum number of batches assumed when a range is split. A higher estimate means unevenly spread uuids."""
 
 
 @dataclass(eq=False, slots=True)
 class UuidRange:
-    """The uuids from `start` up to `end`, which is not included.
+    """The uuids, as numbers, from `start` up to but not including `end`.
 
-    `step` is the part of it that holds about one batch, `END` if that is unknown.
+    `step` is the size of a section that holds about one batch, or `END` if that is unknown. `is_active` is True while
+    the range is being read.
     """
 
     start: int = 0
@@ -28,7 +29,9 @@ class UuidRange:
 
 
 class UuidRanges:
-    """The ranges that are left to read, at most `parallel`. Readers without a range take a part of another one.
+    """The ranges that are left to read. At most `parallel` ranges are read at the same time.
+
+    If there are fewer ranges than readers, a range is split after its next read.
 
     >>> ranges = UuidRanges(parallel=2)
     >>> first = ranges.take()
@@ -44,11 +47,14 @@ class UuidRanges:
 
     @property
     def position(self) -> str | None:
-        """The ranges as a text for `UuidRanges(parallel, position)`. None if nothing is left."""
+        """The remaining ranges as a string for `UuidRanges(parallel, position)`. None if nothing is left."""
         return ",".join(map(_encode, self._ranges)) or None
 
     def take(self) -> UuidRange | None:
-        """Return a range to read now, or None. Until one read is done, there is no second one."""
+        """Mark an idle range as active and return it. Return None if no further read can start now.
+
+        Only one range is active until the first read has finished.
+        """
         active = sum(part.is_active for part in self._ranges)
         if active < (1 if self._is_first else self._parallel):
             for part in self._ranges:
@@ -58,7 +64,7 @@ class UuidRanges:
         return None
 
     def advance(self, part: UuidRange, start: int, step: int) -> None:
-        """Note that everything before `start` was read, and that the next batch has about `step` uuids."""
+        """Record that `part` was read up to `start`, and that the next batch spans a range of about `step` uuids."""
         self._is_first = part.is_active = False
         part.start, part.step = start, max(step, 1)
         if start >= part.end:
@@ -67,7 +73,7 @@ class UuidRanges:
             self._share(part)
 
     def _share(self, part: UuidRange) -> None:
-        """Divide the rest of a range among the readers that have none."""
+        """Split the rest of a range, so that idle readers also get a range."""
         rest = min(part.end - part.start, part.step * _MOST_BATCHES)
         count = min(self._parallel - len(self._ranges) + 1, rest // part.step)
         if count > 1:
@@ -80,7 +86,9 @@ class UuidRanges:
 
 
 def divided(first: int, last: int, count: int) -> list[str]:
-    """Divide all uuids into `count` positions. Most of the uuids are between `first` and `last`.
+    """Split all uuids into at most `count` ranges, and return each range as a position string.
+
+    The boundaries are evenly spaced between `first` and `last`, where most of the stored uuids are expected.
 
     >>> divided(0, 2**127, 2)
     ['0-4', '4-']
@@ -91,19 +99,19 @@ def divided(first: int, last: int, count: int) -> list[str]:
 
 
 def rounded(number: int, size: int) -> int:
-    """Round the end of a range of this size down by at most a 16th of it, so that few prefixes cover the range."""
+    """Round a boundary down by at most a 16th of the range's `size`, so that few uuid prefixes cover the range."""
     unit = 1 << max(0, size.bit_length() - 5) // 4 * 4
     return number - number % unit
 
 
 def boundary(before: int, after: int) -> int:
-    """Return the roundest number that is greater than `before` and not greater than `after`."""
+    """Return a number with as many trailing hex zeros as possible, greater than `before` and at most `after`."""
     unit = 1 << ((before ^ after).bit_length() - 1) // 4 * 4
     return after - after % unit
 
 
 def prefixes(start: int, end: int) -> list[str]:
-    """Return the prefixes of all uuids in a range.
+    """Return the shortest list of uuid prefixes that covers exactly the range from `start` up to `end`.
 
     >>> prefixes(0x5E << 120, 0x70 << 120)
     ['5e', '5f', '6']
@@ -124,7 +132,7 @@ def _encode(part: UuidRange) -> str:
 
 
 def _short(number: int) -> str:
-    """Return a boundary without its last zeros. The end of all uuids is ""."""
+    """Return a boundary as hex digits without trailing zeros. `END` becomes the empty string."""
     return "" if number == END else f"{number:032x}".rstrip("0") or "0"
 
 

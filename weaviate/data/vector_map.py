@@ -1,4 +1,4 @@
-"""The vectors of an export as a map: similar objects are near each other. plotly draws it."""
+"""Draws the vectors of an export with plotly, as a 2D map on which similar objects are near each other."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ class VectorMap:
         reader.include_vectors()
 
     def add(self, objects: Sequence[JsonObject], columns: ArrowColumns) -> None:
-        """Keep the objects that have a vector. `is_full` becomes True if there are more than the limit."""
+        """Collect the objects that have a vector. Set `is_full` if there are more such objects than the limit."""
         self._check_color(columns)
         name = self._vector_name(columns)
         for item in objects:
@@ -149,9 +149,9 @@ class VectorMap:
 
 
 def _principal_components(numpy: Any, matrix: Any) -> Any:
-    """Project rows on the two directions in which they differ most (PCA)."""
+    """Project the rows of a matrix onto the two directions with the highest variance (PCA)."""
     centered = matrix - matrix.mean(axis=0)
-    if len(centered) < centered.shape[1]:  # the smaller of the two products has the same result
+    if len(centered) < centered.shape[1]:  # both matrix products give the same result, so use the smaller
         variances, axes = numpy.linalg.eigh(centered @ centered.T)
         places = (axes * numpy.sqrt(variances.clip(0)))[:, :-3:-1]
     else:
@@ -166,7 +166,10 @@ class _ColorGroup(TypedDict):
 
 
 def _groups(objects: Sequence[JsonObject], color: str | None) -> list[_ColorGroup]:
-    """Give the most frequent values a color each. If there are more numbers than colors, they get a scale."""
+    """Group the objects by the property `color`, with one color for each of the most frequent values.
+
+    Other values are gray. A numeric property with more distinct values than colors gets a continuous color scale.
+    """
     if color is None:
         return [_ColorGroup(name="", rows=list(range(len(objects))), marker={})]
     values = [section(item, "properties").get(color) for item in objects]

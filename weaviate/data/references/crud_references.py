@@ -22,9 +22,10 @@ if TYPE_CHECKING:
 
 
 class Reference:
-    """References from a property of one object to other objects.
+    """Adds, replaces and deletes cross-references from a property of one object to other objects.
 
-    Objects are given by uuid and class name, or as objects of typed classes. Servers keep equal references.
+    Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
+    references: a reference that is added twice is stored twice.
     """
 
     def __init__(self, connection: Connection) -> None:
@@ -65,7 +66,7 @@ class Reference:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Delete all references to an object. It is no error if there are none."""
+        """Delete all references from the property to one target object. It is not an error if there are none."""
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
@@ -83,7 +84,7 @@ class Reference:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Replace all references of the property. One class name counts for all targets."""
+        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
@@ -110,7 +111,10 @@ def _source(
 def _beacons(
     source: ReferenceSource, targets: list[UUID | Model], class_names: Sequence[ClassName] | ClassName | None
 ) -> list[JsonObject]:
-    """Return the beacon of each target. Warns once about missing class names, unless the source has none either."""
+    """Return the beacon of each target.
+
+    Emits one deprecation warning if targets lack a class name, unless the source also lacks its class name.
+    """
     if is_list_or_tuple(class_names) and class_names:
         names = [class_name_of(name, "to_class_names") for name in class_names]
         if len(names) != len(targets):

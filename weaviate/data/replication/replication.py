@@ -1,3 +1,3 @@
-"""Consistency levels of classes with replicas, at the path of v3."""
+"""Re-exports `ConsistencyLevel` at the import path of the v3 client."""
 
 from weaviate.types import ConsistencyLevel as ConsistencyLevel  # noqa: PLC0414
