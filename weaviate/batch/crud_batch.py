@@ -54,10 +54,11 @@ _NOT_ADDED = f"{_SEE_FAILED} The item of this call was not added. It is listed t
 
 
 class Batch(BatchState[ThreadEngine]):
-    """Sends objects and references in batches. Threads and tasks can share it, each with its own `with` block.
+    """Sends objects and references in batches. Threads and tasks can share a batch, each with its own `with` block.
 
-    Every item is stored, or reported with the reason: in `failed_objects` and `failed_references`, by a warning at the
-    end of the `with` block, or by a `BatchError` if `raise_on_error` is set.
+    Every item is either stored or reported with the reason for its failure. Failed items are listed in `failed_objects`
+    and `failed_references`. At the end of the `with` block, a warning reports them, or a `BatchError` if
+    `raise_on_error` is set.
 
     >>> import weaviate
     >>> client = weaviate.Client(":memory:")
@@ -94,20 +95,23 @@ class Batch(BatchState[ThreadEngine]):
     ) -> Self:
         """Change the settings. Settings that are not given return to their defaults.
 
-        `batch_size`: the number of items in a request. With None, nothing is sent before `flush`, `create_objects` or
-        `create_references`.
-        `creation_time`: the seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: retries after a timeout, with growing waits.
-        `connection_error_retries`: retries after a connection error, and after statuses such as 429 and 503. Unless
-        you set it, a batch that has reached its server also waits three minutes for a restart.
-        `weaviate_error_retries`: retries for single items that the server rejected.
-        `callback`: called with the server's results of each request. The default prints the first 10 rejected items.
-        `dynamic`: adapt the number of items to the speed of the server, so that `batch_size` is only the first size. On
-        unless `batch_size` is None.
+        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
+        `create_objects` or `create_references`.
+        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
+        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
+        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
+        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
+        the server to restart.
+        `weaviate_error_retries`: the retry settings for single items that the server rejected.
+        `callback`: a function that is called with the server's results of each request. The default prints the first 10
+        rejected items.
+        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
+        initial size. The default is True, unless `batch_size` is None.
         `num_workers`: the number of requests that are sent at the same time.
         `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
         `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: send no more objects than this, for the rate limit of a vectorizer.
+        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
+        vectorizer.
         """
         settings = BatchSettings(
             creation_time=default_creation_time(self._connection) if creation_time is None else creation_time,
@@ -166,18 +170,20 @@ class Batch(BatchState[ThreadEngine]):
         vector: VectorInput | None = None,
         tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid, which is random unless you or the object give one.
+        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
-        `vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes
-        to `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding
-        the object, which is then in `failed_objects` until you add it again.
+        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
+        be serialized raises here, and later changes to `data_object` have no effect.
+
+        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
+        then listed in `failed_objects` until you add it again.
         """
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         engine.wait_for_room()
         given: Any = data_object
         kind: type = type(data_object)
-        # The usual call needs none of this.
+        # The most common call skips these steps for speed: a dict and a class name, on a client without a tenant.
         if kind is not dict or type(class_name) is not str or self._connection.tenant is not None:
             given, uuid = self._given(data_object, class_name, uuid)
             tenant = tenant_of(tenant, self._connection.tenant, data_object, class_name)
@@ -209,7 +215,11 @@ class Batch(BatchState[ThreadEngine]):
         return identity
 
     def _given(self, data_object: object, class_name: ClassName | None, uuid: UUID | None) -> tuple[Any, UUID | None]:
-        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        """Return the data to write and its uuid, if the uuid is known.
+
+        An object of a typed class is returned unchanged, and a pydantic model becomes a dict. If `class_name` is a
+        typed class, the keys of a dict are converted to the server's property names.
+        """
         given, uuid = plain_object(data_object, class_name, uuid)
         if (names := row_names(class_name, self._connection)) and is_mapping(given):
             given = self._connection.run(names.look_up_and_fit(given))
@@ -226,8 +236,8 @@ class Batch(BatchState[ThreadEngine]):
     ) -> None:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
-        If an earlier request or callback failed, its error is raised instead of adding the reference, which is then in
-        `failed_references` until you add it again.
+        If an earlier request or callback failed, this call raises that error and does not add the reference. The
+        reference is then listed in `failed_references` until you add it again.
         """
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
@@ -268,27 +278,29 @@ class Batch(BatchState[ThreadEngine]):
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
-        A warning reports objects that were not stored, and `result.failed` lists them with their reasons. That includes
-        objects that can't be sent. With `raise_on_error`, a `BatchError` is raised instead. If the import can't go on,
-        for example because the server is down, the error has the result so far as `error.result`.
+        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+        error ends the import, for example because the server is down, `error.result` has the result so far.
 
         `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
         dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. Uuids
-        are derived from other values. "content" derives the uuid from the class, the tenant and the properties, so that
-        you can repeat an import without duplicates.
-        `vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key
-        of each: `vector={"title": "title_embedding"}`.
-        Without `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.
-        `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
+        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+        the properties, so that you can repeat an import without duplicates.
+        `vector`: the key or column with the vector, or a function of the object. For named vectors, pass a dict with
+        the key of each vector: `vector={"title": "title_embedding"}`. Without `uuid` and `vector`, the import uses the
+        keys `id`, `vector` and `vectors.NAME`, which are the columns of an export.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: replaces the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid the class has. They are not sent and not embedded.
+        `objects_per_minute`: overrides the setting of `configure` for this import.
+        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+        embedded.
         `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
-        `columns=["title"]` stores only these columns, and `rename={"salary": None}` drops one. `uuid`, `vector`,
-        `columns` and `rename` also take the path of a nested value, such as "_source.embedding".
+        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+        `weaviate import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops a
+        column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
         """
         from weaviate.files.bulk import BulkImport, import_objects
         from weaviate.files.import_request import ImportRequest, uuid_source
@@ -358,20 +370,22 @@ class Batch(BatchState[ThreadEngine]):
         progress: bool | None = None,
         **options: Unpack[FileOptions],
     ) -> UpdateResult:
-        """Change some properties of any number of objects. Their other properties, references and own vectors stay.
+        """Change some properties of any number of objects, and keep their other properties and references.
 
-        A warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a
-        `BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.
+        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+        ends the update, `error.result` has the result so far.
 
-        `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key
-        and its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a
-        property, an empty cell leaves it as it is, and a list of references replaces the old ones.
+        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+        replaces the stored references.
         `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
         `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the objects of rows that don't exist.
+        `upsert`: create the object of a row if it does not exist.
         `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests at the same time. Each object takes one.
-        `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
+        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         """
         from weaviate.files.updates import UpdateArguments, update_objects
 
@@ -416,12 +430,12 @@ class Batch(BatchState[ThreadEngine]):
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
-        The server deletes at most 10,000 objects at once (its setting QUERY_MAXIMUM_RESULTS). `all=True` repeats the
-        request until no object matches, and returns the totals. `where` is a filter as in queries. `output="verbose"`
-        also lists the objects, and `dry_run=True` deletes nothing.
+        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
+        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
+        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
 
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf", and a warning says so. With
-        `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
+        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
+        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -438,9 +452,10 @@ class Batch(BatchState[ThreadEngine]):
         return cast("responses.BatchDeleteResponse", self._connection.run(flow))
 
     def wait_for_vector_indexing(self, shards: Sequence[Shard] | None = None, how_many_failures: int = 5) -> None:
-        """Wait until all vectors are indexed, by default those of every class and tenant that objects were added to.
+        """Wait until the server has indexed all vectors of `shards`.
 
-        Raises after more than `how_many_failures` connection errors in a row.
+        By default, this waits for every class and tenant that this batch has added objects to. After more than
+        `how_many_failures` connection errors in a row, the last error is raised.
         """
         chosen = list(self._shards if shards is None else shards)
         for index, shard in enumerate(chosen):
@@ -469,7 +484,7 @@ class Batch(BatchState[ThreadEngine]):
         """Send everything that is queued: objects first, then references.
 
         Returns None if nothing is left. If `timeout` seconds were not enough, returns the number of items that are
-        still queued. Errors of requests are raised after everything was tried.
+        still queued. If a request fails, its error is raised after all other items were tried.
         """
         engine, until = self._engine, None if timeout is None else self._connection.clock() + timeout
         left = self._flush_others(self._blocks.unowned(self._block), until)
@@ -478,7 +493,10 @@ class Batch(BatchState[ThreadEngine]):
         return left or None
 
     def _flush_others(self, engines: Sequence[ThreadEngine], until: float | None = None) -> int:
-        """Send the items of other blocks, which keep their errors. Return the number of items that are left."""
+        """Send the queued items of other `with` blocks. Errors are not raised here, but stay with those blocks.
+
+        Returns the number of items that are left at the deadline `until`, or 0 if there is no deadline.
+        """
         left = 0
         for engine in engines:
             engine.start()
@@ -491,14 +509,15 @@ class Batch(BatchState[ThreadEngine]):
         return self
 
     def shutdown(self, *, timeout: float | None = None) -> None:
-        """End the workers, and wait at most `timeout` seconds for their requests. Queued items stay in the queue."""
+        """Stop the workers, and wait at most `timeout` seconds for requests in flight. Queued items stay queued."""
         self._engine.stop(None if timeout is None else self._connection.clock() + timeout)
 
     def __enter__(self) -> Self:
         block = self._blocks.enter(calling_frame(), self._block)
         if not self._blocks.have_overlapped:
             return self.start()
-        bound = object.__new__(type(self))  # threads that get it add to this block, whichever others are open
+        # Return a view that shares this batch's state. Any thread that uses the view adds its items to this block.
+        bound = object.__new__(type(self))
         bound.__dict__, bound._block = self.__dict__, block
         return bound.start()
 
@@ -514,6 +533,7 @@ class Batch(BatchState[ThreadEngine]):
             report_failures(own, unowned, settings)
 
     def _finish(self, error: BaseException | None, *, is_outermost: bool) -> None:
+        """Flush at the end of a `with` block. `error` is the exception that ended the block, if any."""
         try:
             if error is None:
                 self.flush()
@@ -528,7 +548,11 @@ class Batch(BatchState[ThreadEngine]):
                 self.shutdown(timeout=0)  # does not wait, because other threads may use the batch
 
     def _flush_after(self, error: BaseException, *, is_outermost: bool) -> None:
-        """Send what is left for a limited time, and mark the rest as failed. The error of the block is raised."""
+        """Flush for a limited time after `error` has ended a `with` block.
+
+        Errors of the flush are suppressed, so that they don't hide `error`. The outermost block marks the items that
+        are still unsent as failed.
+        """
         try:
             self.flush(timeout=self._engine.seconds_after(error))
         except Exception:  # noqa: BLE001 - the items are reported
@@ -539,7 +563,11 @@ class Batch(BatchState[ThreadEngine]):
     def _refuse(
         self, engine: ThreadEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
     ) -> None:
-        """Raise earlier errors, and count the item as failed. Does nothing if a `BatchError` will report them."""
+        """Raise the pending error of an earlier request or callback, and record the item being added as failed.
+
+        Adding an item with one of `keys` later removes that failure. Nothing is raised or recorded if a `BatchError` at
+        the end of the block will report the earlier failures.
+        """
         try:
             self._raise_errors(engine, _NOT_ADDED)
         except Exception as error:

@@ -47,12 +47,12 @@ _BUSY = frozenset({"INDEXING", "LOADING"})
 _CONTEXT = "Delete in batch"
 
 _FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
-"""The entry of a reply for a shard that has failed, where the server does not say why."""
+"""The reply entry that represents a failed shard when the server gives no reason."""
 
 
 @dataclass(frozen=True)
 class Shard:
-    """A class, or one tenant of it."""
+    """A class, or one tenant of a class, for `batch.wait_for_vector_indexing`."""
 
     class_name: str
     tenant: str | None = None
@@ -60,10 +60,11 @@ class Shard:
 
 @dataclass(frozen=True)
 class Deletion:
-    """A deletion by a filter. All methods return the response of the REST API.
+    """A batch delete by a filter. Results have the format of the REST response, whichever API is used.
 
-    A replica that missed a deletion brings its objects back unless the deletion has a later time than they have. The
-    message takes the server's clock. The REST API takes the time from the request, or else the year 1:
+    Each deletion needs a timestamp. A replica that missed a deletion restores the objects unless the deletion is newer
+    than they are. The message API uses the server's clock. The REST API uses the timestamp in the request and defaults
+    to the year 1, so the client always sends a timestamp:
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L68-L97
     """
 
@@ -74,10 +75,13 @@ class Deletion:
     tenant: str | None
     consistency_level: str | None
     warns: bool = True
-    """False if the texts of the matches need no check, because they were checked or are compared exactly."""
+    """True to warn if the filter matches texts that differ from its values. False if that check is not needed."""
 
     def run(self, *, dry_run: bool, repeat: bool, exact: bool) -> Flow[JsonObject]:
-        """Check the arguments, and delete the objects that match. `repeat` goes on until none is left."""
+        """Check the arguments, and delete the objects that match.
+
+        `repeat` continues past the server's limit until no object matches. `exact` compares texts as whole values.
+        """
         from weaviate.gql.where import refuse_misspelled_keys, rest_where  # imports of objects need no graphql-core
 
         refuse_misspelled_keys(self.where)
@@ -95,10 +99,11 @@ class Deletion:
         return (yield from given.repeated() if repeat else given.once())
 
     def once(self) -> Flow[JsonObject]:
-        """Delete as many objects as the server does at once."""
+        """Delete the matching objects, up to the server's limit for one request."""
         right, is_provisional = yield from self._with_right_filter()
         if not is_provisional:
             return self._as_given((yield from right._send()), right)
+        # A provisional filter could wrongly match an object that is written later, so restrict it to known uuids.
         preview = yield from replace(right, output="verbose")._request(dry_run=True)
         uuids = [item["id"] for item in _objects(preview) if item.get("id")]
         checked, _ = yield from self._with_right_filter(among=uuids)
@@ -106,13 +111,16 @@ class Deletion:
         return self._as_given(_with_unlisted(answer, preview), checked)
 
     def _exactly(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject | None]:
-        """Delete the objects whose whole texts match, page by page. Return None if the filter compares no text."""
+        """Delete the objects whose texts match as whole values, page by page.
+
+        Returns None, and deletes nothing, if the filter compares no text.
+        """
         from weaviate._query.conditions import no_object
         from weaviate.data.object_reader import WriteTargets
         from weaviate.search.thresholds import MOST_RESULTS
 
         patience = Patience(self.connection, "the deletion", needs_response=not repeat)
-        # This request deletes nothing. It has the server's limit, and the usual errors for a class or tenant.
+        # This request matches no object. It returns the server's limit, and raises for an unknown class or tenant.
         nothing = replace(self, where=no_object())
         answer = yield from patience.retry_flow(partial(nothing._request, dry_run=dry_run), self.class_name)
         targets = WriteTargets(
@@ -142,11 +150,15 @@ class Deletion:
         return self._as_given(answer | {"results": results}, nothing)
 
     def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
-        """Delete some exact matches. The wider filter spares those that another program has changed meanwhile."""
+        """Delete the objects with these uuids, which were found by comparing whole texts.
+
+        Where possible, the request also includes the filter that found the candidates. This spares objects that another
+        program has changed so that they no longer match that filter.
+        """
         from weaviate._query.conditions import by_uuids
         from weaviate.gql.where import rest_where
 
-        # Behind a reference, the wider filter may depend on an object of an earlier page, which is deleted now.
+        # A filter on a reference may depend on an object that an earlier page has deleted, so only uuids are sent.
         wider = None if targets.reads_ahead else targets.candidates
         if wider is None:
             deletion = replace(self, where=rest_where(by_uuids(uuids)))
@@ -155,7 +167,10 @@ class Deletion:
         return (yield from deletion._request(dry_run=True) if dry_run else deletion._send())
 
     def _with_right_filter(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
-        """Return a deletion that matches the right objects despite faults of the server, and `is_provisional`."""
+        """Return a deletion whose filter has the workarounds for server bugs, and True if the filter is provisional.
+
+        See `RightFilter` for provisional filters. `among` restricts the filter to the objects with these uuids.
+        """
         from weaviate._query.stages import QueryApi
         from weaviate.gql.where import rest_where
 
@@ -168,22 +183,26 @@ class Deletion:
             raise
         deletion = self if right.where is where else replace(self, where=rest_where(right.where))
         if right.warning:
-            yield from deletion._request(dry_run=True)  # a wrong filter gets its error in place of the warning
+            yield from deletion._request(dry_run=True)  # an invalid filter raises here, before the warning
             warn_caller(right.warning, UserWarning)
         return deletion, right.is_provisional
 
     def _as_given(self, answer: JsonObject, sent: Deletion) -> JsonObject:
-        """Return a response that has the user's filter, and not the one that was sent."""
+        """Return the response with the user's filter in `match.where`, instead of the rewritten filter of `sent`."""
         return answer if sent is self else answer | {"match": section(answer, "match") | {"where": self.where}}
 
     def _request(self, *, dry_run: bool = False) -> Flow[JsonObject]:
-        """Delete by the REST API and the client's clock, or by a message if the key is only for this tenant."""
+        """Send the deletion over the REST API, with a timestamp from the client's clock.
+
+        Falls back to the message API if the server returns 403 for a tenant, because the API key may have permissions
+        for only this tenant.
+        """
         match = {"class": self.class_name, "where": self.where}
         body: JsonObject = {"match": match, "output": self.output, "dryRun": dry_run}
         response = yield operations.batch_objects_delete.build(
             body=body if dry_run else body | _now(), consistency_level=self.consistency_level, tenant=self.tenant
         )
-        # To check the filter, the REST API needs the permission to read all tenants, and a message only this one:
+        # To check the filter, the REST API requires read access to all tenants. A message needs only this tenant:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L195-L199
         if response.status_code == 403 and self.tenant is not None and self.connection.apis.allows_messages:
             answer = body | _now() | {"results": (yield from self._in_tenant(response, dry_run=dry_run))}
@@ -192,7 +211,10 @@ class Deletion:
         return answer if dry_run else _with_failed_shards(answer)
 
     def _in_tenant(self, forbidden: Response, *, dry_run: bool) -> Flow[JsonObject]:
-        """Return the results of a message. Its errors are raised as those of the REST API."""
+        """Delete over the message API after the REST API returned 403, and return the `results` of the response.
+
+        `forbidden` is the 403 response. Errors are converted to the exceptions that the REST API would cause.
+        """
         try:
             return (yield from self._by_message(dry_run=dry_run))
         except RefusedCall as error:
@@ -205,13 +227,14 @@ class Deletion:
             raise unexpected_status(cast("Response", error.response), _CONTEXT) from None
 
     def _by_message(self, *, dry_run: bool) -> Flow[JsonObject]:
+        """Send the deletion over the message API, and return the `results` in the format of the REST API."""
         message = self._message() | {"dryRun": dry_run}
         try:
             reply = yield from call("BatchDelete", message)
         except RefusedCall as error:
             if not has_no_delete_reply(str(error)):
                 raise
-            # The tenant's only shard has failed, so nothing was deleted. The short reply has numbers, but no reason.
+            # The tenant's only shard has failed, so nothing was deleted. A non-verbose reply still has the counts.
             reply = yield from call("BatchDelete", message | {"verbose": False})
             reply["objects"] = [_FAILED_SHARD] if reply["failed"] else []
         results = self._results(reply)
@@ -223,15 +246,20 @@ class Deletion:
         return results | {"successful": 0, "failed": 0, "objects": (self.output == "verbose" and listed) or None}
 
     def _send(self) -> Flow[JsonObject]:
-        """Send the filter as it is. The deletion has the time of the server if that has messages."""
+        """Send the deletion without rewriting its filter.
+
+        If `_takes_message` chooses the message API, the server's clock sets the timestamp. Otherwise, or if the message
+        fails, the REST API is used.
+        """
         if not (yield from self._takes_message()):
             return (yield from self._request())
-        # Messages take filters that the REST API refuses, have no statuses for errors, and lack `match` and `limit`.
+        # Start with a REST dry run. The message API accepts filters that the REST API rejects, its errors have no
+        # HTTP status, and its reply lacks `match` and `limit`.
         preview = yield from self._request(dry_run=True)
         try:
             fallback, reply = yield from Fallback.attempt(self.connection.apis, call("BatchDelete", self._message()))
         except (RefusedCall, QueryTypeError, QueryValueError):
-            # Servers also refuse to reply if a shard has failed, after they have deleted in the others.
+            # The server also returns an error if one shard has failed, after it has deleted from the other shards.
             fallback, reply = Fallback(), None
         if reply is not None:
             results = section(preview, "results") | self._results(reply)
@@ -241,7 +269,7 @@ class Deletion:
         return _with_vanished(answer, preview)
 
     def repeated(self) -> Flow[JsonObject]:
-        """Delete until no object matches, or until none of them can be deleted. Returns the totals."""
+        """Repeat the deletion until no object matches, or until no match can be deleted. Return the totals."""
         deleted: list[JsonObject] = []
         number, patience = 0, Patience(self.connection, "the deletion")
         deletion = self
@@ -254,31 +282,36 @@ class Deletion:
             deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
 
     def _takes_message(self) -> Flow[bool]:
-        """Without replicas, no clock matters, and the REST API saves a request."""
+        """Return True if the deletion should be sent over the message API, which uses the server's clock.
+
+        The timestamp only matters for a class with several replicas. Other classes use the REST API, which saves a
+        request, unless the user chose the message API.
+        """
         apis = self.connection.apis
         if not apis.has_messages or not self.connection.repairs:
             return False
         if apis.choice == "search":
             return True
         definition = None
-        with suppress(UnexpectedStatusCodeException):  # a message is right for every class
+        with suppress(UnexpectedStatusCodeException):  # a message is safe if the class can't be read
             definition = yield from find_class(self.class_name, from_leader=False)
         return definition is None or replication_factor(definition) > 1
 
     def _message(self) -> JsonObject:
         from weaviate.search.filters import deletion_message
 
-        # The message is verbose also for the minimal output, which has the objects that failed.
+        # The message always asks for a verbose reply, because even the minimal output lists the objects that failed.
         return deletion_message(self.class_name, self.tenant, self.consistency_level, _without_array_keys(self.where))
 
     def _results(self, reply: JsonObject) -> JsonObject:
+        """Convert a reply of the message API to the `results` of a REST response."""
         shown = [item for item in reply["objects"] if self.output == "verbose" or not item["successful"]]
         counts = {key: reply[key] for key in ("failed", "matches", "successful")}
         return counts | {"objects": [_rest_result(item) for item in shown] or None}
 
 
 def _without_array_keys(where: JsonObject) -> JsonObject:
-    """Return a filter of the REST API as queries have it: with lists in `valueText`, not in `valueTextArray`."""
+    """Convert a REST filter to the format of queries, which has lists in `valueText` instead of `valueTextArray`."""
     if "operands" in where:
         return where | {"operands": [_without_array_keys(operand) for operand in where["operands"]]}
     return {key.removesuffix("Array"): value for key, value in where.items()}
@@ -289,6 +322,7 @@ def _now() -> JsonObject:
 
 
 def _rest_result(item: JsonObject) -> JsonObject:
+    """Convert the entry for one object from the format of the message API to the format of the REST API."""
     named = {"id": uuid_text(int.from_bytes(item["uuid"]))} if item["uuid"] else {}
     if item["successful"]:
         return named | {"status": "SUCCESS"}
@@ -304,19 +338,19 @@ def _objects(answer: JsonObject) -> list[JsonObject]:
 
 
 def _attempted(answer: JsonObject) -> int:
-    """Return the number of matches that the server took up in one request."""
+    """Return the number of matches that the server tried to delete in one request, which is at most its limit."""
     return min(_count(answer, "matches"), _count(answer, "limit") or _count(answer, "matches"))
 
 
 def _is_of_shard(item: JsonObject) -> bool:
-    """Return True for an entry that stands for all matches in a shard, even if there are none."""
+    """Return True if an entry reports the failure of a whole shard. The shard may have no matching objects."""
     return not item.get("id") and item.get("status") != "SUCCESS"
 
 
 def _with_failed_shards(answer: JsonObject) -> JsonObject:
-    """Return a response in which `failed` counts objects.
+    """Return the response with `failed` corrected to the number of objects that could not be deleted.
 
-    Servers count a shard that is read-only as one failure, and leave out one that does not load.
+    The server counts a read-only shard as a single failure, and does not count a shard that fails to load.
     """
     objects = [_with_advice(item) for item in _objects(answer)]
     failed = _attempted(answer) - _count(answer, "successful")
@@ -336,6 +370,7 @@ def _shard_failure() -> JsonObject:
 
 
 def _with_advice(item: JsonObject) -> JsonObject:
+    """Return the entry with advice added to its error, if the error says that the server lacks resources."""
     reason = item_error({"result": item})
     if reason is None or not lacks_resources(reason):
         return item
@@ -343,7 +378,11 @@ def _with_advice(item: JsonObject) -> JsonObject:
 
 
 def _with_rest_failed(answer: JsonObject) -> JsonObject:
-    """Return the last response of a repeated deletion. Failures have kept it from the matches beyond the limit."""
+    """Return the last response of a repeated deletion, with all remaining matches counted as failed.
+
+    If the last request had failures, the matches beyond the server's limit were never tried. A response without
+    failures is returned unchanged.
+    """
     if not _count(answer, "failed"):
         return answer
     failed = _count(answer, "matches") - _count(answer, "successful")
@@ -351,7 +390,7 @@ def _with_rest_failed(answer: JsonObject) -> JsonObject:
 
 
 def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) -> JsonObject:
-    """Return a response that also counts and lists what earlier requests have deleted."""
+    """Return the response with the objects that earlier requests have deleted added to its counts and its list."""
     totals: JsonObject = {key: _count(answer, key) + number for key in ("matches", "successful")}
     if objects:
         totals["objects"] = objects + _objects(answer)
@@ -359,7 +398,11 @@ def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) ->
 
 
 def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
-    """Return a response with the matches and failures for which a verbose dry run had no uuids."""
+    """Return the response with the matches that the dry run `preview` counted but did not list.
+
+    A deletion by the listed uuids does not see these matches. They are beyond the server's limit or in a failed shard.
+    Matches in a failed shard are also counted as failed.
+    """
     listed = sum(not _is_of_shard(item) for item in _objects(preview))
     failed = max(0, _attempted(preview) - listed) if listed < len(_objects(preview)) else 0
     failures = [_shard_failure()] if failed else []
@@ -372,7 +415,10 @@ def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
 
 
 def _with_vanished(answer: JsonObject, preview: JsonObject) -> JsonObject:
-    """Return a response with the objects that no longer matched, because a message without a reply deleted them."""
+    """Return the response with the objects that a failed message has already deleted, counted as successful.
+
+    These objects matched in the dry run `preview`, but no longer matched in the REST request that returned `answer`.
+    """
     number = max(0, _count(preview, "matches") - _count(answer, "matches"))
     listed = {None, *(item.get("id") for item in _objects(answer))}
     vanished = [item | {"status": "SUCCESS"} for item in _objects(preview) if item.get("id") not in listed]
@@ -380,7 +426,10 @@ def _with_vanished(answer: JsonObject, preview: JsonObject) -> JsonObject:
 
 
 def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[None]:
-    """Poll each class until all nodes have indexed the vectors. Raises after more connection errors in a row."""
+    """Poll each class until all nodes have indexed its vectors.
+
+    Raises `WeaviateConnectionError` after more than `how_many_failures` connection errors in a row.
+    """
     tenants: dict[str, set[str | None]] = {}
     for shard in shards:
         tenants.setdefault(class_name_of(shard.class_name), set()).add(shard.tenant)
@@ -401,7 +450,7 @@ def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[
 
 
 def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
-    """Ask every node for the queues of a class. None in `tenants` stands for all shards."""
+    """Return True if no node is still indexing vectors for these tenants. None in `tenants` means all shards."""
     if (nodes := (yield from read_nodes(class_name))) is None:
         return (yield from _is_indexed_here(class_name, tenants))
     for node in nodes:
@@ -417,7 +466,10 @@ def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
 
 
 def _is_indexed_here(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
-    """Ask one node, for users who may read the class and not the nodes."""
+    """Return True if the node that responds has indexed the vectors of these tenants.
+
+    This is the fallback for users who have the permission to read the class, but not the status of the nodes.
+    """
     for tenant in tenants:
         for shard in (yield from list_shards(class_name, tenant)):
             if shard.get("vectorQueueSize") or shard.get("status") in _BUSY:

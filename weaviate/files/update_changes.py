@@ -1,11 +1,14 @@
-"""The changes of `batch.update_objects` for each object. Rows are read by the plan of an import, except that:
+"""Converts the rows of `batch.update_objects` to patches, and applies the patches.
 
-* None removes a property, and an empty cell of a table leaves it as it is;
-* so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
-* a key is written to an object that exists only if the class has it as a property, and an `id` beside it never;
-* `sourceId` is written only if the class has it, or if the update creates the class;
-* a property that the class lacks is reported, and refused for a typed class or with `validation="schema"`;
-* a number with two meanings, such as "1,250", needs more evidence: see `DecimalMarks`.
+Rows are read as in an import, with these differences:
+
+* None removes a property. An empty cell of a table leaves the property unchanged.
+* An unset field of a pydantic model and an unchanged field of a typed object also leave the property unchanged.
+* The key column is written to an existing object only if the class has a property for it. If the rows have an `id`
+  column in addition to the key column, that `id` is never written to an existing object.
+* `sourceId` is written only if the class has that property, or if the update creates the class.
+* A property that the class lacks is reported. For a typed class or with `validation="schema"`, the row fails.
+* An ambiguous number, such as "1,250", needs more evidence of its decimal mark: see `DecimalMarks`.
 """
 
 from __future__ import annotations
@@ -46,9 +49,10 @@ if TYPE_CHECKING:
 
 
 class Change(NamedTuple):
-    """The patch for one object, and the references to replace. `number` counts the rows or matches before it.
+    """The patch for one object, and the references to replace.
 
-    `creation`: the body for an upsert that finds no object. `error`: why the row in `body` can't be sent.
+    `number` is the zero-based index of the row or match. `creation` is the body that an upsert sends if the object does
+    not exist. `error` is set if the row in `body` can't be sent.
     """
 
     number: int
@@ -67,12 +71,16 @@ class Change(NamedTuple):
 
     @property
     def whole_body(self) -> JsonObject:
-        """The body with the references in it."""
+        """The body with the references added to its properties."""
         return {**self.body, "properties": {**self.body["properties"], **self.references}}
 
 
 class Changes:
-    """Makes changes of the rows of an import that has started, and applies them. `tenant`: the one of the call."""
+    """Builds a `Change` for each row of an update, and applies changes to the server.
+
+    `rows` must already be started. `tenant` is the tenant that was passed to `update_objects`, not the client's default
+    tenant. `level` is the consistency level.
+    """
 
     def __init__(self, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp) -> None:
         self._request, self._tenant, self._level = rows.request, tenant, level
@@ -85,7 +93,7 @@ class Changes:
         self.vectors = KeptVectors(rows.request.class_name, None if is_hidden else definition or {"properties": []})
 
     def of_part(self, read: ReadPart) -> list[Change]:
-        """Return a change for each row."""
+        """Return a change for each row. The change for an invalid row has `error` set."""
         part, found = read.part, list[Change]()
         for position, number in enumerate(read.numbers):
             item = part.items[position] if part.items else part.rows[position]
@@ -100,9 +108,10 @@ class Changes:
         return found
 
     def for_matches(self, read: ReadPart) -> Change:
-        """Return the change for the matches of a filter, which came as one row.
+        """Return the change that all matches of a filter share. `read` has the new values as its only row.
 
-        A value that can't be converted is sent as it is, because programs look for the server's refusals in `failed`.
+        A value that can't be converted to its property's type is sent unchanged, because existing programs expect the
+        server's error for it in `result.failed`.
         """
         (row,), reader = read.part.rows, read.destination.reader
         as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
@@ -115,6 +124,7 @@ class Changes:
         return change
 
     def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
+        """Return the change for the row at `position` in `read`. Raise if the row is invalid."""
         request, number, (values, uuid, vector) = self._request, read.numbers[position], read.entries[position]
         tenant = object_origin.tenant_of(self._tenant, request.tenant, item)
         tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
@@ -147,7 +157,10 @@ class Changes:
     def _patched(
         self, read: ReadPart, row: JsonObject, item: Any, creation: JsonObject
     ) -> tuple[JsonObject, JsonObject]:
-        """Return the properties and the vectors that a row sets in an object that exists."""
+        """Return the properties and the vectors that a row writes to an existing object.
+
+        `creation` is the body that would create the object. It may have more values, such as a model's defaults.
+        """
         reader, unset = read.destination.reader, set[str]()
         if self._request.creates and is_pydantic(item):
             given = model_properties(item, self._request.given_class, only_given=True)
@@ -159,7 +172,7 @@ class Changes:
         only_created = {name for name in keys if places[name] not in self._known or plan.names.is_spare_id(name)}
         skipped = [place for name, place in places.items() if name in unset or name in only_created]
         properties = omit(removed | creation["properties"], *skipped)
-        # The result of a query has the vector that the vectorizer made of the old text.
+        # A row from a query result has the vectorizer's vector for the old text. That stale vector is not sent back.
         echoed = {*self.vectors.computed} if ABOUT in row else set[str]()
         if echoed and has_only_default_vector(self._definition):
             echoed.add(UNNAMED)
@@ -170,19 +183,26 @@ class Changes:
         return properties, omit(vectors_of(creation), *left_out)
 
     def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
-        """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""
+        """Return True if a value is a list of cross-references.
+
+        The server appends the references in a patch. The client sends them separately and replaces the stored
+        references, so that an update is idempotent.
+        """
         if name in read.destination.plan.properties:
             return name in read.destination.reader.references and is_list_or_tuple(value)
         return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
 
     def _check_names(self, properties: JsonObject, *, is_closed: bool) -> None:
-        """Report or refuse what the class lacks, because auto-schema would add a misspelled name for good."""
+        """Report properties that the class lacks, because auto-schema would add a misspelled name permanently.
+
+        With `is_closed`, raise `ValueError` instead. An unknown nested property raises only with `validation="schema"`.
+        """
         if self._definition is None or self._plan.creates_class:
             return
         for path, known in _unknown_names(properties, self._known):
             is_nested = "." in path
             if path in self._plan.inferred and not self._plan.is_closed:
-                continue  # a note on the plan has named it
+                continue  # the plan's notes have already reported this property
             hint = did_you_mean(path.rpartition(".")[2], known) or "."
             problem = f"{self._request.class_name} has no property {path!r}{hint}"
             if is_closed and (self._request.is_strict or not is_nested):
@@ -190,14 +210,14 @@ class Changes:
             self._say(Note(f"{problem} The server adds what is missing"))
 
     def _creation(self, change: Change) -> JsonObject:
-        """Return the body for an upsert that finds no object. It may have more than the patch, such as defaults."""
+        """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
         body = _creation_body(change)
         if self._request.is_strict:
             self._check_names(body["properties"], is_closed=True)
         return body
 
     def apply(self, change: Change) -> Flow[bool]:
-        """Patch an object, and return True if it had to be created. Repeating it has no further effect."""
+        """Patch an object, or create it in an upsert. Return True if it was created. The operation is idempotent."""
         try:
             yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
         except UnexpectedStatusCodeException as error:
@@ -208,13 +228,16 @@ class Changes:
             return False
         try:
             yield from objects.create_object(self._creation(change), self._level, change.typed)
-        except ObjectAlreadyExistsException:  # another client was faster
+        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
             yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
             return False
         return True
 
     def check(self, change: Change) -> Flow[bool]:
-        """Return what `apply` would, as far as that can be known without a write."""
+        """Do a dry run of `apply`: return True if an upsert would create the object, and False if the object exists.
+
+        Raises the errors that can be detected without a write, for example if the object is missing without `upsert`.
+        """
         body = change.body
         encode_json(change.whole_body, "changes")
         response = yield operations.objects_class_head.build(
@@ -232,7 +255,10 @@ class Changes:
         return is_missing
 
     def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:
-        """Raise if status 404 came from a starting node. Such a node also lets a new object replace an existing one."""
+        """Raise `ClassNotLoadedError` if the server returned 404 for an object that does exist.
+
+        A node that is starting can return such a 404. It would also let the upsert overwrite the existing object.
+        """
         place = body["class"], body.get("tenant"), body["id"]
         if response.status_code == 404 and self._look_up and (yield from self._look_up.exists_after_all(*place)):
             raise ClassNotLoadedError.of(body["class"], response)
@@ -241,7 +267,7 @@ class Changes:
 def _unknown_names(
     values: Mapping[str, Any], known: Mapping[str, JsonObject], prefix: str = ""
 ) -> Iterator[tuple[str, list[str]]]:
-    """Yield the path of each value that has no property, with the names that exist in its place."""
+    """Yield the path of each value that has no property in `known`, and the valid names at that level of nesting."""
     for name, value in values.items():
         if name not in known:
             if value is not None or not prefix:
@@ -252,6 +278,7 @@ def _unknown_names(
 
 
 def _creation_body(change: Change) -> JsonObject:
+    """Return the body that creates the object. For a typed object, it has all properties, changed or not."""
     body = change.creation or change.body
     if change.typed is None:
         return body
@@ -265,14 +292,17 @@ def _creation_body(change: Change) -> JsonObject:
 
 
 def _listed(vector: Any) -> Any:
-    """Return a copy of a vector, or of several by name, as single writes take it."""
+    """Return a copy of a vector, or of a dict of named vectors, in a format that single-object writes accept."""
     if is_mapping(vector):
         return {name: _listed(each) for name, each in vector.items() if each is not None} or None
     return vector.tolist() if isinstance(vector, ColumnVector) else detached(vector)
 
 
 def _beacons(name: str, items: Any) -> list[JsonObject]:
-    """Check references before the patch is sent, so that a wrong one leaves the whole object as it is."""
+    """Return references as `{"beacon": ...}` dicts, or raise `ValueError` if an item is not a beacon.
+
+    This check runs before the patch is sent, so an invalid reference leaves the whole object unchanged.
+    """
     beacons = [item.get("beacon") if is_mapping(item) else item for item in items]
     for item, beacon in zip(items, beacons, strict=True):
         if not isinstance(beacon, str) or "://" not in beacon:

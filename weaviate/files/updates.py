@@ -1,7 +1,8 @@
-"""`batch.update_objects`: patch many objects in parallel, and report each one that failed.
+"""`batch.update_objects`: patch many objects in parallel, and report each object that failed.
 
-Servers patch one object for each request. Changes wait in lanes, and each lane sends one request after the other. An
-object always takes the same lane, so that two rows for it arrive in their order.
+The server patches one object per request. Changes wait in queues that are called lanes, and each lane has at most one
+request in flight. An object is always assigned to the same lane, so two rows for the same object are applied in order.
+A lane sends its changes in turns: after each turn in the background, the caller's thread counts the results.
 """
 
 from __future__ import annotations
@@ -52,15 +53,16 @@ if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
 
 _TURN = 50
-"""A lane reports after this many objects. Four turns of each lane may wait."""
+"""The maximum number of changes that a lane sends before it reports. Four turns per lane may be queued."""
 
 _MOST_OUTAGES = 10
-"""The update stops after this many objects in a row for which the server was unavailable, in spite of retries."""
+"""The update stops after this many objects in a row have failed because the server was unavailable, despite retries."""
 
 _MOST_REFUSALS = 1000
-"""An update by a filter stops if this many objects fail before one succeeds: they all get the same values."""
+"""An update by a filter stops if this many objects fail before the first success, since all get the same values."""
 
 _WAITING_BYTES = 2**25
+"""Reading pauses while the queued changes have at least this size."""
 
 _LOG = logging.getLogger("weaviate")
 
@@ -91,10 +93,10 @@ class UpdateArguments:
         check_minimum(self.parallel, "parallel", 1)
         check_type(self.tenant, str | None, "tenant")
         known = [*FileOptions.__annotations__, *(each.name for each in fields(self))]
-        for name in self.options.keys() - FileOptions.__annotations__.keys():  # it may be dry_run
+        for name in self.options.keys() - FileOptions.__annotations__.keys():  # such as a misspelled dry_run
             raise TypeError(f"update_objects has no argument {name!r}{did_you_mean(name, known)}")
         kind, is_one = type_name(self.changes), is_mapping(self.changes) or typed_object(self.changes) is not None
-        if self.where is not None:  # without a misspelled key, the filter would match more
+        if self.where is not None:  # if a misspelled key were ignored, the filter would match more objects
             where_node(self.where, default_checker("schema"))
         if self.where is not None and self.all_objects:
             raise TypeError("where and all_objects=True can't be used together")
@@ -111,7 +113,7 @@ class UpdateArguments:
 
     @property
     def has_rows(self) -> bool:
-        """True if each object has its own changes."""
+        """True if `changes` has a row for each object, and False if all matches get the same new values."""
         return self.where is None and not self.all_objects
 
 
@@ -135,7 +137,7 @@ def update_objects(connection: Connection, arguments: UpdateArguments) -> Update
                         advance(update.end_turn(*threads.wait()))
                     if update.is_stopped:
                         break
-            except Exception as error:  # noqa: BLE001 - raised when the rows before it are sent
+            except Exception as error:  # noqa: BLE001 - raised after the earlier rows are sent
                 update.error = error
             while update.is_sending:
                 advance(update.end_turn(*threads.wait()))
@@ -145,7 +147,7 @@ def update_objects(connection: Connection, arguments: UpdateArguments) -> Update
 
 
 async def update_objects_async(connection: AsyncConnection, arguments: UpdateArguments) -> UpdateResult:
-    """`update_objects` for asyncio."""
+    """Run an update in asyncio tasks. This is the async version of `update_objects`."""
 
     async def ask(flow: Flow[None]) -> None:
         await connection.run(patience.retry_requests(flow))
@@ -165,7 +167,7 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
                         advance(update.end_turn(*await tasks.wait()))
                     if update.is_stopped:
                         break
-            except Exception as error:  # noqa: BLE001 - raised when the rows before it are sent
+            except Exception as error:  # noqa: BLE001 - raised after the earlier rows are sent
                 update.error = error
             while update.is_sending:
                 advance(update.end_turn(*await tasks.wait()))
@@ -176,7 +178,7 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
 
 
 def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImport:
-    """Return the rows of an update. The changes for the matches of a filter are one row."""
+    """Return the `RowImport` that reads the changes. In an update by a filter, the new values form a single row."""
     given, changes = arguments.class_name, arguments.changes
     name, tenant = class_name_of(given), tenant_of(arguments.tenant, connection.tenant, given)
     uuid = uuid_source(arguments.uuid, name)
@@ -194,7 +196,7 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
 
 
 def _any_uuid(_: object) -> str:
-    """Stand in for the uuids of the matches."""
+    """Return a placeholder uuid for the single row of an update by a filter. Each match replaces it with its uuid."""
     return random_uuid()
 
 
@@ -211,9 +213,11 @@ async def _async_uuids(connection: AsyncConnection, matches: WriteTargets) -> As
 
 @dataclass(eq=False, slots=True)
 class _Lane:
-    """Changes in their order. `outcomes` has those of the first ones: True if the object was created, or a failure.
+    """A queue of changes that are sent in order.
 
-    The thread of a lane only appends to `outcomes`. Everything else belongs to the caller's thread.
+    `outcomes` has the result of each change that was sent so far: True if the object was created, False if it was
+    updated, or a `_Failure`. The lane's thread only appends to `outcomes`. Everything else belongs to the caller's
+    thread.
     """
 
     changes: list[Change] = field(default_factory=list["Change"])
@@ -223,13 +227,18 @@ class _Lane:
 
 @dataclass(frozen=True, slots=True)
 class _Failure:
+    """The reason why a change failed. `stored` is None if the server may have applied the change anyway."""
+
     error: Exception
     attempts: int
     stored: bool | None
 
 
 class _Update:
-    """The lanes and counts of one update, without I/O. `start` runs steps in the background."""
+    """The state of one update: its lanes and its counts.
+
+    The class does no I/O itself. It calls `start` to run the requests of a lane in a background thread or task.
+    """
 
     def __init__(
         self,
@@ -243,7 +252,7 @@ class _Update:
         self._change_of_matches: Change | None = None
         self.total = rows.source.count
         self.size = 1 if rows.source.is_stream else None
-        """The rows of a generator don't wait for later ones."""
+        """The number of rows to read at once, or None for the default. A generator's rows are sent as they come."""
         self.error: BaseException | None = None
         self.is_stopped = False
         self._connection, self._arguments, self._rows, self._start = connection, arguments, rows, start
@@ -256,11 +265,12 @@ class _Update:
         self._failed: list[FailedItem] = []
         self._read = self._waiting = self._updated = self._created = self._unchanged = self._outages = 0
         self._waiting_bytes = 0
-        self._is_first = True  # the first object goes alone, because auto-schema may have to add its properties
+        self._is_first = True  # the first object is sent alone, because auto-schema may have to add its properties
         self._started = time.monotonic()
 
     @property
     def is_full(self) -> bool:
+        """True if so many changes are queued that the caller must wait for a lane before it adds more."""
         room = 1 if self._is_first else 4 * _TURN * len(self._lanes)
         return (self._waiting >= room or self._waiting_bytes >= _WAITING_BYTES) and not self.is_stopped
 
@@ -273,7 +283,7 @@ class _Update:
         return progress_bar(f"{verb} {self._name}", self.total, wanted=self._arguments.progress)
 
     def prepare(self) -> Flow[None]:
-        """Make the change for all matches of a filter."""
+        """Build and check the change that all matches of a filter share, and set up `matches`. Do nothing for rows."""
         arguments, rows = self._arguments, self._rows
         if arguments.has_rows:
             return
@@ -299,7 +309,10 @@ class _Update:
         self.total = (yield from self.matches.count()) if is_shown(arguments.progress) else None
 
     def add(self, item: ReadPart | str) -> int:
-        """Queue some rows, or the uuid of a match. Return the number of those that need no request."""
+        """Queue the changes for some rows, or for the uuid of one match.
+
+        Returns the number of objects that are already finished because they need no request.
+        """
         if isinstance(item, ReadPart):
             changes = self._changes.of_part(item)
             for change in changes:
@@ -315,6 +328,7 @@ class _Update:
         return 0
 
     def _add_row(self, change: Change) -> bool:
+        """Queue the change for a row. Return True instead if the row needs no request, as it is invalid or empty."""
         self._read += 1
         if change.error:
             self._fail(change, change.body, _Failure(change.error, 0, stored=False))
@@ -338,6 +352,7 @@ class _Update:
             self._start(lane, self._turn(lane.changes[:_TURN], lane.outcomes))
 
     def _turn(self, changes: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
+        """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
         rate = None if self._arguments.dry_run else self._arguments.settings.objects_per_minute
         for change in changes:
             if rate is not None:
@@ -350,11 +365,15 @@ class _Update:
                 return  # the caller decides whether to go on
 
     def _send(self, change: Change) -> Steps[bool | _Failure]:
-        """Send a change, again after errors that pass. Connections repeat no patch, but this one is safe to repeat."""
+        """Send one change, and retry after transient errors. Return True if the object was created, or a failure.
+
+        The connection does not retry PATCH requests in general, but this patch is idempotent. False means that an
+        existing object was updated.
+        """
         arguments, retry = self._arguments, self._connection.retry_policy.settings
         flow = self._changes.check if arguments.dry_run else self._changes.apply
         attempts = Attempts(self._name, retries=0 if retry is None or arguments.dry_run else retry.attempts)
-        attempt, is_doubtful = 0, bool(change.references)  # which take requests of their own
+        attempt, is_doubtful = 0, bool(change.references)  # references need extra requests, so a part may be stored
         while True:
             attempt += 1
             try:
@@ -371,7 +390,7 @@ class _Update:
                 return is_created
 
     def end_turn(self, lane: _Lane, _result: None, error: BaseException | None) -> int:
-        """Count what a lane has sent, and start its next turn. Return the number of objects."""
+        """Count the results of a lane's turn, and start the next turns. Return the number of finished objects."""
         lane.is_sending = False
         self._is_first = False
         done = self._count(lane)
@@ -384,6 +403,10 @@ class _Update:
         return done
 
     def _count(self, lane: _Lane) -> int:
+        """Remove the finished changes from a lane, record their outcomes, and return their number.
+
+        Stops the update if the failures show that the remaining objects would fail too.
+        """
         done = list(zip(lane.changes, lane.outcomes, strict=False))
         lane.changes, lane.outcomes = lane.changes[len(done) :], []
         self._waiting -= len(done)
@@ -418,12 +441,16 @@ class _Update:
         self._failed.append(item)
 
     def stop(self, error: BaseException) -> None:
-        """Send nothing more. `report` raises the error."""
+        """Stop sending changes, and keep the error so that `report` raises it."""
         self.is_stopped, self.error = True, error
         self._patience.give_up()
 
     def report(self) -> UpdateResult:
-        """Return the result, and warn of objects that failed. Raises what stopped the update, with its `result`."""
+        """Return the result, and warn about objects that failed.
+
+        If an error stopped the update, raise it with the result as `error.result`. With `raise_on_error`, failed
+        objects raise a `BatchError` instead of the warning.
+        """
         result = self._result()
         error = self.error
         if error is None and result.failed and self._arguments.settings.raise_on_error and not result.dry_run:
@@ -446,6 +473,7 @@ class _Update:
         return result
 
     def _result(self) -> UpdateResult:
+        """End the update and build its result. Changes that are still queued or in flight count as failed."""
         in_flight = _Failure(WeaviateBaseError("the update stopped before the server's response"), 1, stored=None)
         waiting = _Failure(WeaviateBaseError("the update stopped before this object was sent"), 0, stored=False)
         self.is_stopped = True
