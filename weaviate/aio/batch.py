@@ -51,10 +51,11 @@ if TYPE_CHECKING:
 
 
 class AsyncBatch(BatchState[TaskEngine]):
-    """Sends objects and references in batches. Threads and tasks can share it, each with its own `with` block.
+    """Sends objects and references in batches. Threads and tasks can share a batch, each with its own `with` block.
 
-    Every item is stored, or reported with the reason: in `failed_objects` and `failed_references`, by a warning at the
-    end of the `with` block, or by a `BatchError` if `raise_on_error` is set.
+    Every item is either stored or reported with the reason for its failure. Failed items are listed in `failed_objects`
+    and `failed_references`. At the end of the `with` block, a warning reports them, or a `BatchError` if
+    `raise_on_error` is set.
     """
 
     def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
@@ -83,20 +84,23 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> Self:
         """Change the settings. Settings that are not given return to their defaults.
 
-        `batch_size`: the number of items in a request. With None, nothing is sent before `flush`, `create_objects` or
-        `create_references`.
-        `creation_time`: the seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: retries after a timeout, with growing waits.
-        `connection_error_retries`: retries after a connection error, and after statuses such as 429 and 503. Unless
-        you set it, a batch that has reached its server also waits three minutes for a restart.
-        `weaviate_error_retries`: retries for single items that the server rejected.
-        `callback`: called with the server's results of each request. The default prints the first 10 rejected items.
-        `dynamic`: adapt the number of items to the speed of the server, so that `batch_size` is only the first size. On
-        unless `batch_size` is None.
+        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
+        `create_objects` or `create_references`.
+        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
+        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
+        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
+        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
+        the server to restart.
+        `weaviate_error_retries`: the retry settings for single items that the server rejected.
+        `callback`: a function that is called with the server's results of each request. The default prints the first 10
+        rejected items.
+        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
+        initial size. The default is True, unless `batch_size` is None.
         `num_workers`: the number of requests that are sent at the same time.
         `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
         `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: send no more objects than this, for the rate limit of a vectorizer.
+        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
+        vectorizer.
         """
         settings = BatchSettings(
             creation_time=default_creation_time(self._connection) if creation_time is None else creation_time,
@@ -151,11 +155,13 @@ class AsyncBatch(BatchState[TaskEngine]):
         vector: VectorInput | None = None,
         tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid, which is random unless you or the object give one.
+        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
-        `vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes
-        to `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding
-        the object, which is then in `failed_objects` until you add it again.
+        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
+        be serialized raises here, and later changes to `data_object` have no effect.
+
+        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
+        then listed in `failed_objects` until you add it again.
         """
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
@@ -170,7 +176,8 @@ class AsyncBatch(BatchState[TaskEngine]):
                 warn_of_copy(data_object, tenant)
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
         if kind is dict and type(class_name) is str:
-            name, properties = stored_class_name(class_name), given
+            name = stored_class_name(class_name)
+            properties = given
         else:
             name, properties = class_and_properties(given, class_name, tenant)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
@@ -181,7 +188,9 @@ class AsyncBatch(BatchState[TaskEngine]):
             engine.queue.withdraw(without_uuid(payload, identity) if uuid is None else (name, tenant, identity))
         if engine.errors:
             keys = content_keys(properties, name, identity, vector, tenant) if uuid is None else ()
-            self._refuse(engine, "object", name, identity, tenant, payload, (name, tenant, identity), *keys)
+            self._raise_before_adding(
+                engine, "object", name, identity, tenant, payload, (name, tenant, identity), *keys
+            )
         if self._last_shard != (name, tenant):
             self._last_shard = (name, tenant)
             self._shards[Shard(name, tenant)] = None
@@ -196,7 +205,11 @@ class AsyncBatch(BatchState[TaskEngine]):
     async def _given(
         self, data_object: object, class_name: ClassName | None, uuid: UUID | None
     ) -> tuple[Any, UUID | None]:
-        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        """Return the data to write and its uuid, if the uuid is known.
+
+        An object of a typed class is returned unchanged, and a pydantic model becomes a dict. If `class_name` is a
+        typed class, the keys of a dict are converted to the server's property names.
+        """
         given, uuid = plain_object(data_object, class_name, uuid)
         if (names := row_names(class_name, self._connection)) and is_mapping(given):
             given = await self._connection.run(names.look_up_and_fit(given))
@@ -213,8 +226,8 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> None:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
-        If an earlier request or callback failed, its error is raised instead of adding the reference, which is then in
-        `failed_references` until you add it again.
+        If an earlier request or callback failed, this call raises that error and does not add the reference. The
+        reference is then listed in `failed_references` until you add it again.
         """
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
@@ -233,7 +246,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         if engine.queue.refused:
             engine.queue.withdraw(key)
         if engine.errors:
-            self._refuse(engine, "reference", name, source, tenant, payload, key)
+            self._raise_before_adding(engine, "reference", name, source, tenant, payload, key)
         engine.queue.add("reference", name, source, tenant, payload, target)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
@@ -255,27 +268,29 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
-        A warning reports objects that were not stored, and `result.failed` lists them with their reasons. That includes
-        objects that can't be sent. With `raise_on_error`, a `BatchError` is raised instead. If the import can't go on,
-        for example because the server is down, the error has the result so far as `error.result`.
+        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+        error ends the import, for example because the server is down, `error.result` has the result so far.
 
         `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
         dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. Uuids
-        are derived from other values. "content" derives the uuid from the class, the tenant and the properties, so that
-        you can repeat an import without duplicates.
-        `vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key
-        of each: `vector={"title": "title_embedding"}`.
-        Without `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.
-        `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
+        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+        the properties, so that you can repeat an import without duplicates.
+        `vector`: the key or column with the vector, or a function of the object. For named vectors, pass a dict with
+        the key of each vector: `vector={"title": "title_embedding"}`. Without `uuid` and `vector`, the import uses the
+        keys `id`, `vector` and `vectors.NAME`, which are the columns of an export.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: replaces the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid the class has. They are not sent and not embedded.
+        `objects_per_minute`: overrides the setting of `configure` for this import.
+        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+        embedded.
         `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
-        `columns=["title"]` stores only these columns, and `rename={"salary": None}` drops one. `uuid`, `vector`,
-        `columns` and `rename` also take the path of a nested value, such as "_source.embedding".
+        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+        `weaviate import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops a
+        column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
         """
         from weaviate.files.bulk import BulkImport, import_objects_async
         from weaviate.files.import_request import ImportRequest, uuid_source
@@ -283,12 +298,14 @@ class AsyncBatch(BatchState[TaskEngine]):
         settings = self.settings
         if objects_per_minute is not None:
             settings = replace(settings, objects_per_minute=objects_per_minute)
-        is_implied, tenant = tenant is None, tenant_of(tenant, self._connection.tenant, class_name)
-        name, engine = class_name_of(class_name), self._engine.with_settings(settings)
+        is_tenant_implied = tenant is None
+        tenant = tenant_of(tenant, self._connection.tenant, class_name)
+        name = class_name_of(class_name)
+        engine = self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
         request = ImportRequest(
-            name, uuid_source(uuid, name), vector, tenant, options, class_name, is_implied, if_exists
+            name, uuid_source(uuid, name), vector, tenant, options, class_name, is_tenant_implied, if_exists
         )
         return await import_objects_async(engine, BulkImport(engine, objects, request, progress, total))
 
@@ -345,25 +362,42 @@ class AsyncBatch(BatchState[TaskEngine]):
         progress: bool | None = None,
         **options: Unpack[FileOptions],
     ) -> UpdateResult:
-        """Change some properties of any number of objects. Their other properties, references and own vectors stay.
+        """Change some properties of any number of objects, and keep their other properties and references.
 
-        A warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a
-        `BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.
+        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+        ends the update, `error.result` has the result so far.
 
-        `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key
-        and its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a
-        property, an empty cell leaves it as it is, and a list of references replaces the old ones.
+        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+        replaces the stored references.
         `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
         `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the objects of rows that don't exist.
+        `upsert`: create the object of a row if it does not exist.
         `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests at the same time. Each object takes one.
-        `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
+        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         """
         from weaviate.files.updates import UpdateArguments, update_objects_async
 
-        which = class_name, changes, where, exact, all_objects, uuid, vector, upsert, tenant
-        arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings, options)
+        arguments = UpdateArguments(
+            class_name=class_name,
+            changes=changes,
+            where=where,
+            exact=exact,
+            all_objects=all_objects,
+            uuid=uuid,
+            vector=vector,
+            upsert=upsert,
+            tenant=tenant,
+            dry_run=dry_run,
+            parallel=parallel,
+            progress=progress,
+            consistency_level=self.consistency_level,
+            settings=self.settings,
+            options=options,
+        )
         return await update_objects_async(self._connection, arguments)
 
     @overload
@@ -403,24 +437,24 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
-        The server deletes at most 10,000 objects at once (its setting QUERY_MAXIMUM_RESULTS). `all=True` repeats the
-        request until no object matches, and returns the totals. `where` is a filter as in queries. `output="verbose"`
-        also lists the objects, and `dry_run=True` deletes nothing.
+        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
+        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
+        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
 
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf", and a warning says so. With
-        `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
+        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
+        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
-        name, level = class_name_of(class_name), self.consistency_level
-        flow = maintenance.Deletion(self._connection, name, where, output, tenant, level).run(
-            dry_run=dry_run, repeat=all, exact=exact
-        )
+        name = class_name_of(class_name)
+        deletion = maintenance.Deletion(self._connection, name, where, output, tenant, self.consistency_level)
+        flow = deletion.run(dry_run=dry_run, repeat=all, exact=exact)
         return cast("responses.BatchDeleteResponse", await self._connection.run(flow))
 
     async def wait_for_vector_indexing(self, shards: Sequence[Shard] | None = None, how_many_failures: int = 5) -> None:
-        """Wait until all vectors are indexed, by default those of every class and tenant that objects were added to.
+        """Wait until the server has indexed all vectors of `shards`.
 
-        Raises after more than `how_many_failures` connection errors in a row.
+        By default, this waits for every class and tenant that this batch has added objects to. After more than
+        `how_many_failures` connection errors in a row, the last error is raised.
         """
         chosen = list(self._shards if shards is None else shards)
         for index, shard in enumerate(chosen):
@@ -449,16 +483,20 @@ class AsyncBatch(BatchState[TaskEngine]):
         """Send everything that is queued: objects first, then references.
 
         Returns None if nothing is left. If `timeout` seconds were not enough, returns the number of items that are
-        still queued. Errors of requests are raised after everything was tried.
+        still queued. If a request fails, its error is raised after all other items were tried.
         """
-        engine, until = self._engine, None if timeout is None else self._connection.clock() + timeout
+        engine = self._engine
+        until = None if timeout is None else self._connection.clock() + timeout
         left = await self._flush_others(self._blocks.unowned(self._block), until)
         left += await engine.flush(until)
         self._raise_errors(engine)
         return left or None
 
     async def _flush_others(self, engines: Sequence[TaskEngine], until: float | None = None) -> int:
-        """Send the items of other blocks, which keep their errors. Return the number of items that are left."""
+        """Send the queued items of other `with` blocks. Errors are not raised here, but stay with those blocks.
+
+        Returns the number of items that are left at the deadline `until`, or 0 if there is no deadline.
+        """
         left = 0
         for engine in engines:
             engine.start()
@@ -471,21 +509,24 @@ class AsyncBatch(BatchState[TaskEngine]):
         return self
 
     async def shutdown(self, *, timeout: float | None = None) -> None:
-        """End the workers, and wait at most `timeout` seconds for their requests. Queued items stay in the queue."""
+        """Stop the workers, and wait at most `timeout` seconds for requests in flight. Queued items stay queued."""
         await self._engine.stop(None if timeout is None else self._connection.clock() + timeout)
 
     async def __aenter__(self) -> Self:
         block = self._blocks.enter(calling_frame(), self._block)
         if not self._blocks.have_overlapped:
             return self.start()
+
         bound = object.__new__(type(self))
-        bound.__dict__, bound._block = self.__dict__, block
+        bound.__dict__ = self.__dict__
+        bound._block = block
         return bound.start()
 
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
     ) -> None:
-        block, settings = self._blocks.resume(calling_frame(), self._block), self._engine.settings
+        block = self._blocks.resume(calling_frame(), self._block)
+        settings = self._engine.settings
         try:
             await self._finish(error, is_outermost=len(block.levels) == 1)
         finally:
@@ -494,6 +535,7 @@ class AsyncBatch(BatchState[TaskEngine]):
             report_failures(own, unowned, settings)
 
     async def _finish(self, error: BaseException | None, *, is_outermost: bool) -> None:
+        """Flush at the end of a `with` block. `error` is the exception that ended the block, if any."""
         try:
             if error is None:
                 await self.flush()
@@ -508,7 +550,11 @@ class AsyncBatch(BatchState[TaskEngine]):
                 await self.shutdown(timeout=0)
 
     async def _flush_after(self, error: BaseException, *, is_outermost: bool) -> None:
-        """Send what is left for a limited time, and mark the rest as failed. The error of the block is raised."""
+        """Flush for a limited time after `error` has ended a `with` block.
+
+        Errors of the flush are suppressed, so that they don't hide `error`. The outermost block marks the items that
+        are still unsent as failed.
+        """
         try:
             await self.flush(timeout=self._engine.seconds_after(error))
         except Exception:
@@ -516,10 +562,14 @@ class AsyncBatch(BatchState[TaskEngine]):
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
 
-    def _refuse(
+    def _raise_before_adding(
         self, engine: TaskEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
     ) -> None:
-        """Raise earlier errors, and count the item as failed. Does nothing if a `BatchError` will report them."""
+        """Raise the pending error of an earlier request or callback, and record the item being added as failed.
+
+        Adding an item with one of `keys` later removes that failure. Nothing is raised or recorded if a `BatchError` at
+        the end of the block will report the earlier failures.
+        """
         try:
             self._raise_errors(engine, _NOT_ADDED)
         except Exception as error:

@@ -45,9 +45,10 @@ if TYPE_CHECKING:
 
 
 class AsyncReference:
-    """References from a property of one object to other objects.
+    """Adds, replaces and deletes cross-references from a property of one object to other objects.
 
-    Objects are given by uuid and class name, or as objects of typed classes. Servers keep equal references.
+    Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
+    references: a reference that is added twice is stored twice.
     """
 
     def __init__(self, connection: AsyncConnection) -> None:
@@ -81,7 +82,7 @@ class AsyncReference:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Delete all references to an object. It is no error if there are none."""
+        """Delete all references from the property to one target object. It is not an error if there are none."""
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
@@ -99,7 +100,7 @@ class AsyncReference:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Replace all references of the property. One class name counts for all targets."""
+        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
@@ -110,10 +111,11 @@ class AsyncReference:
 
 
 class AsyncDataObject:
-    """Single objects of the server's classes.
+    """Creates, reads, updates and deletes single objects.
 
-    `data_object` is a dict of properties, an object of a typed class or a pydantic model, or the path of a JSON file or
-    a URL with a dict. `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
+    The argument `data_object` is a dict of properties, an object of a typed class, or a pydantic model. It can also be
+    the path or URL of a JSON file that contains a dict. `vector` is a list of floats, an array such as a numpy array,
+    or a dict of named vectors.
     """
 
     def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
@@ -177,11 +179,11 @@ class AsyncDataObject:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Change some properties of an object. Other properties, and the vector if none is given, stay.
+        """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
-        None removes a property. References in a dict are appended to the stored ones. An object of a typed class sends
-        the properties that changed since it was read, and replaces the references of these properties. Raises
-        `UnexpectedStatusCodeException` if the object does not exist.
+        None removes a property. References in a dict are appended to the stored references. For an object of a typed
+        class, only the properties that changed since it was read are sent, and changed references replace the stored
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist.
         """
         given, uuid = await self._given(data_object, class_name, uuid, only_given=True)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
@@ -213,7 +215,8 @@ class AsyncDataObject:
     ) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
 
-        An object of a typed class that was read keeps your own vectors. Vectorizers make theirs again.
+        If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
+        yourself are kept. Vectorizers compute their vectors again.
         """
         given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
@@ -254,7 +257,7 @@ class AsyncDataObject:
     ) -> JsonObject | A | None:
         """Return the object with this uuid, or None if it does not exist.
 
-        With a typed class, the result is an object of it.
+        If `class_name` is a typed class, the result is an instance of that class.
         """
         get: Any = self.get
         found: JsonObject | A | None = await get(
@@ -317,10 +320,11 @@ class AsyncDataObject:
         sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> Any:
-        """Return the object with this uuid, or without one a page of objects: `{"objects": [...]}`.
+        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
-        None if there is no such object or class. With a typed class, the result is an object of it, or a list of them.
-        `sort` is `{"properties": ["title"], "order_asc": [True]}`. `iterate` reads a whole class.
+        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+        [True]}`. To read a whole class, use `iterate`.
         """
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
@@ -368,9 +372,9 @@ class AsyncDataObject:
     ) -> AsyncIterator[Any]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
-        Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only these properties. `exact` and `consistency_level` are those of `export`.
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
         """
         from weaviate.data.object_reader import Cursor
 
@@ -416,21 +420,23 @@ class AsyncDataObject:
         progress: bool | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[Any]:
-        """Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.
+        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
         Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
-        Objects come in no order. Each object that exists during the whole export comes exactly once. With a filter,
-        that is not certain for objects that are changed meanwhile.
+        Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
+        once. With a filter, this is not guaranteed for objects that change during the export.
 
-        `exact`: compare the texts of `where` as whole values, as Python's `==` does. The server compares their words.
+        `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
+        their words.
         `properties`: read only these properties, given by name or as properties of a typed class.
-        `vectors`: True for all vectors, or a list of the names of vectors.
-        `parallel`: the number of requests at the same time.
-        `batch_size`: the largest number of objects in a batch.
+        `vectors`: True for all vectors, or a list of vector names.
+        `parallel`: the number of requests that are sent at the same time.
+        `batch_size`: the maximum number of objects in a batch.
         `resume`: the `position` of an earlier export, to continue after its last batch.
-        `progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or a warning names the
-        permission for that. Otherwise the objects are those of one replica, which may be behind after a restart.
+        `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
+        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
+        is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
+        stale after a restart.
         """
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader
@@ -457,8 +463,8 @@ class AsyncDataObject:
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
-        Deleting an object that does not exist is no error. Without a class name it raises
-        `UnexpectedStatusCodeException`.
+        Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
+        object raises `UnexpectedStatusCodeException`.
         """
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
@@ -472,7 +478,7 @@ class AsyncDataObject:
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> bool:
-        """Return True if the server has an object with this uuid, or this object of a typed class."""
+        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
@@ -487,7 +493,7 @@ class AsyncDataObject:
     ) -> responses.Validation:
         """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
 
-        Nothing is stored. Servers refuse an object without a uuid.
+        Nothing is stored. The server reports an object without a uuid as invalid.
         """
         given, uuid = await self._given(data_object, class_name, uuid, is_stored=False)
         tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
@@ -503,7 +509,14 @@ class AsyncDataObject:
         only_given: bool = False,
         is_stored: bool = True,
     ) -> tuple[Any, UUID | None]:
-        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        """Return the data to write and its uuid, if the uuid is known.
+
+        An object of a typed class is returned unchanged. A pydantic model, a file or a URL becomes a dict. If
+        `class_name` is a typed class, the keys of a dict are converted to the server's property names.
+
+        `only_given` leaves out the unset fields of a pydantic model. `is_stored` is False if the object is only
+        validated. Its keys are then converted without fetching the class definition.
+        """
         given, uuid = plain_object(data_object, class_name, uuid, only_given=only_given)
         if objects.is_source(given, class_name):
             given = await json_object_async(given, "data_object")

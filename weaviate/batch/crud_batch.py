@@ -191,7 +191,8 @@ class Batch(BatchState[ThreadEngine]):
                 warn_of_copy(data_object, tenant)
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
         if kind is dict and type(class_name) is str:
-            name, properties = stored_class_name(class_name), given
+            name = stored_class_name(class_name)
+            properties = given
         else:
             name, properties = class_and_properties(given, class_name, tenant)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
@@ -202,7 +203,9 @@ class Batch(BatchState[ThreadEngine]):
             engine.queue.withdraw(without_uuid(payload, identity) if uuid is None else (name, tenant, identity))
         if engine.errors:
             keys = content_keys(properties, name, identity, vector, tenant) if uuid is None else ()
-            self._refuse(engine, "object", name, identity, tenant, payload, (name, tenant, identity), *keys)
+            self._raise_before_adding(
+                engine, "object", name, identity, tenant, payload, (name, tenant, identity), *keys
+            )
         if self._last_shard != (name, tenant):
             self._last_shard = (name, tenant)
             self._shards[Shard(name, tenant)] = None
@@ -256,7 +259,7 @@ class Batch(BatchState[ThreadEngine]):
         if engine.queue.refused:
             engine.queue.withdraw(key)
         if engine.errors:
-            self._refuse(engine, "reference", name, source, tenant, payload, key)
+            self._raise_before_adding(engine, "reference", name, source, tenant, payload, key)
         engine.queue.add("reference", name, source, tenant, payload, target)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
@@ -308,12 +311,14 @@ class Batch(BatchState[ThreadEngine]):
         settings = self.settings
         if objects_per_minute is not None:
             settings = replace(settings, objects_per_minute=objects_per_minute)
-        is_implied, tenant = tenant is None, tenant_of(tenant, self._connection.tenant, class_name)
-        name, engine = class_name_of(class_name), self._engine.with_settings(settings)
+        is_tenant_implied = tenant is None
+        tenant = tenant_of(tenant, self._connection.tenant, class_name)
+        name = class_name_of(class_name)
+        engine = self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
         request = ImportRequest(
-            name, uuid_source(uuid, name), vector, tenant, options, class_name, is_implied, if_exists
+            name, uuid_source(uuid, name), vector, tenant, options, class_name, is_tenant_implied, if_exists
         )
         return import_objects(engine, BulkImport(engine, objects, request, progress, total))
 
@@ -389,8 +394,23 @@ class Batch(BatchState[ThreadEngine]):
         """
         from weaviate.files.updates import UpdateArguments, update_objects
 
-        which = class_name, changes, where, exact, all_objects, uuid, vector, upsert, tenant
-        arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings, options)
+        arguments = UpdateArguments(
+            class_name=class_name,
+            changes=changes,
+            where=where,
+            exact=exact,
+            all_objects=all_objects,
+            uuid=uuid,
+            vector=vector,
+            upsert=upsert,
+            tenant=tenant,
+            dry_run=dry_run,
+            parallel=parallel,
+            progress=progress,
+            consistency_level=self.consistency_level,
+            settings=self.settings,
+            options=options,
+        )
         return update_objects(self._connection, arguments)
 
     @overload
@@ -445,10 +465,9 @@ class Batch(BatchState[ThreadEngine]):
         1
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
-        name, level = class_name_of(class_name), self.consistency_level
-        flow = maintenance.Deletion(self._connection, name, where, output, tenant, level).run(
-            dry_run=dry_run, repeat=all, exact=exact
-        )
+        name = class_name_of(class_name)
+        deletion = maintenance.Deletion(self._connection, name, where, output, tenant, self.consistency_level)
+        flow = deletion.run(dry_run=dry_run, repeat=all, exact=exact)
         return cast("responses.BatchDeleteResponse", self._connection.run(flow))
 
     def wait_for_vector_indexing(self, shards: Sequence[Shard] | None = None, how_many_failures: int = 5) -> None:
@@ -486,7 +505,8 @@ class Batch(BatchState[ThreadEngine]):
         Returns None if nothing is left. If `timeout` seconds were not enough, returns the number of items that are
         still queued. If a request fails, its error is raised after all other items were tried.
         """
-        engine, until = self._engine, None if timeout is None else self._connection.clock() + timeout
+        engine = self._engine
+        until = None if timeout is None else self._connection.clock() + timeout
         left = self._flush_others(self._blocks.unowned(self._block), until)
         left += engine.flush(until)
         self._raise_errors(engine)
@@ -518,13 +538,15 @@ class Batch(BatchState[ThreadEngine]):
             return self.start()
         # Return a view that shares this batch's state. Any thread that uses the view adds its items to this block.
         bound = object.__new__(type(self))
-        bound.__dict__, bound._block = self.__dict__, block
+        bound.__dict__ = self.__dict__
+        bound._block = block
         return bound.start()
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
     ) -> None:
-        block, settings = self._blocks.resume(calling_frame(), self._block), self._engine.settings
+        block = self._blocks.resume(calling_frame(), self._block)
+        settings = self._engine.settings
         try:
             self._finish(error, is_outermost=len(block.levels) == 1)
         finally:
@@ -560,7 +582,7 @@ class Batch(BatchState[ThreadEngine]):
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
 
-    def _refuse(
+    def _raise_before_adding(
         self, engine: ThreadEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
     ) -> None:
         """Raise the pending error of an earlier request or callback, and record the item being added as failed.

@@ -90,27 +90,31 @@ class Deletion:
             raise ValueError(f'output must be "minimal" or "verbose", {self.output!r} was given')
         given = replace(self, where=rest_where(self.where))
         if check_type(exact, bool, "exact"):
-            answer = yield from given._exactly(dry_run=dry_run, repeat=repeat)
+            answer = yield from given._delete_exact_matches(dry_run=dry_run, repeat=repeat)
             if answer is not None:
                 return answer
         if dry_run:
-            right, _ = yield from given._with_right_filter()
-            return given._as_given((yield from right._request(dry_run=True)), right)
-        return (yield from given.repeated() if repeat else given.once())
+            right, _ = yield from given._with_workarounds()
+            preview = yield from right._request(dry_run=True)
+            return given._with_original_filter(preview, right)
+        if repeat:
+            return (yield from given.repeated())
+        return (yield from given.once())
 
     def once(self) -> Flow[JsonObject]:
         """Delete the matching objects, up to the server's limit for one request."""
-        right, is_provisional = yield from self._with_right_filter()
+        right, is_provisional = yield from self._with_workarounds()
         if not is_provisional:
-            return self._as_given((yield from right._send()), right)
+            answer = yield from right._send()
+            return self._with_original_filter(answer, right)
         # A provisional filter could wrongly match an object that is written later, so restrict it to known uuids.
         preview = yield from replace(right, output="verbose")._request(dry_run=True)
         uuids = [item["id"] for item in _objects(preview) if item.get("id")]
-        checked, _ = yield from self._with_right_filter(among=uuids)
+        checked, _ = yield from self._with_workarounds(among=uuids)
         answer = yield from checked._send()
-        return self._as_given(_with_unlisted(answer, preview), checked)
+        return self._with_original_filter(_with_unlisted(answer, preview), checked)
 
-    def _exactly(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject | None]:
+    def _delete_exact_matches(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject | None]:
         """Delete the objects whose texts match as whole values, page by page.
 
         Returns None, and deletes nothing, if the filter compares no text.
@@ -132,9 +136,11 @@ class Deletion:
             consistency_level=self.consistency_level or "QUORUM",  # the server's default for a deletion
             patience=patience,
         )
-        if (yield from patience.retry_flow(targets.exact_filter, self.class_name)) is None:
+        exact_filter = yield from patience.retry_flow(targets.exact_filter, self.class_name)
+        if exact_filter is None:
             return None
-        most = math.inf if repeat and not dry_run else _count(answer, "limit") or MOST_RESULTS
+        is_unlimited = repeat and not dry_run
+        most = math.inf if is_unlimited else (_count(answer, "limit") or MOST_RESULTS)
         totals = {"failed": 0, "matches": 0, "successful": 0}
         objects: list[JsonObject] = []
         while uuids := (yield from targets.next_uuids()):
@@ -147,7 +153,7 @@ class Deletion:
                 totals["successful"] += _count(page, "successful")
                 objects += _objects(page)
         results = section(answer, "results") | totals | {"objects": objects or None}
-        return self._as_given(answer | {"results": results}, nothing)
+        return self._with_original_filter(answer | {"results": results}, nothing)
 
     def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
         """Delete the objects with these uuids, which were found by comparing whole texts.
@@ -163,10 +169,12 @@ class Deletion:
         if wider is None:
             deletion = replace(self, where=rest_where(by_uuids(uuids)))
         else:
-            deletion, _ = yield from replace(self, where=wider, warns=False)._with_right_filter(among=uuids)
-        return (yield from deletion._request(dry_run=True) if dry_run else deletion._send())
+            deletion, _ = yield from replace(self, where=wider, warns=False)._with_workarounds(among=uuids)
+        if dry_run:
+            return (yield from deletion._request(dry_run=True))
+        return (yield from deletion._send())
 
-    def _with_right_filter(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
+    def _with_workarounds(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
         """Return a deletion whose filter has the workarounds for server bugs, and True if the filter is provisional.
 
         See `RightFilter` for provisional filters. `among` restricts the filter to the objects with these uuids.
@@ -175,7 +183,8 @@ class Deletion:
         from weaviate.gql.where import rest_where
 
         where = _without_array_keys(self.where)
-        queries, warns = QueryApi(self.connection), self.warns and among is None
+        queries = QueryApi(self.connection)
+        warns = self.warns and among is None
         try:
             right = yield from queries.write_filter(self.class_name, self.tenant, where, among, warns=warns)
         except QueryValueError:
@@ -187,7 +196,7 @@ class Deletion:
             warn_caller(right.warning, UserWarning)
         return deletion, right.is_provisional
 
-    def _as_given(self, answer: JsonObject, sent: Deletion) -> JsonObject:
+    def _with_original_filter(self, answer: JsonObject, sent: Deletion) -> JsonObject:
         """Return the response with the user's filter in `match.where`, instead of the rewritten filter of `sent`."""
         return answer if sent is self else answer | {"match": section(answer, "match") | {"where": self.where}}
 
@@ -205,12 +214,12 @@ class Deletion:
         # To check the filter, the REST API requires read access to all tenants. A message needs only this tenant:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L195-L199
         if response.status_code == 403 and self.tenant is not None and self.connection.apis.allows_messages:
-            answer = body | _now() | {"results": (yield from self._in_tenant(response, dry_run=dry_run))}
+            answer = body | _now() | {"results": (yield from self._by_message_after_403(response, dry_run=dry_run))}
         else:
             answer = decode_object(expect(response, _CONTEXT, 200), _CONTEXT)
         return answer if dry_run else _with_failed_shards(answer)
 
-    def _in_tenant(self, forbidden: Response, *, dry_run: bool) -> Flow[JsonObject]:
+    def _by_message_after_403(self, forbidden: Response, *, dry_run: bool) -> Flow[JsonObject]:
         """Delete over the message API after the REST API returned 403, and return the `results` of the response.
 
         `forbidden` is the 403 response. Errors are converted to the exceptions that the REST API would cause.
@@ -243,15 +252,16 @@ class Deletion:
         if not dry_run:
             return results
         listed = [omit(item, "errors") | {"status": "DRYRUN"} for item in _objects({"results": results})]
-        return results | {"successful": 0, "failed": 0, "objects": (self.output == "verbose" and listed) or None}
+        shown = listed if self.output == "verbose" else []
+        return results | {"successful": 0, "failed": 0, "objects": shown or None}
 
     def _send(self) -> Flow[JsonObject]:
         """Send the deletion without rewriting its filter.
 
-        If `_takes_message` chooses the message API, the server's clock sets the timestamp. Otherwise, or if the message
-        fails, the REST API is used.
+        If `_should_use_message` chooses the message API, the server's clock sets the timestamp. Otherwise, or if the
+        message fails, the REST API is used.
         """
-        if not (yield from self._takes_message()):
+        if not (yield from self._should_use_message()):
             return (yield from self._request())
         # Start with a REST dry run. The message API accepts filters that the REST API rejects, its errors have no
         # HTTP status, and its reply lacks `match` and `limit`.
@@ -260,7 +270,8 @@ class Deletion:
             fallback, reply = yield from Fallback.attempt(self.connection.apis, call("BatchDelete", self._message()))
         except (RefusedCall, QueryTypeError, QueryValueError):
             # The server also returns an error if one shard has failed, after it has deleted from the other shards.
-            fallback, reply = Fallback(), None
+            fallback = Fallback()
+            reply = None
         if reply is not None:
             results = section(preview, "results") | self._results(reply)
             return _with_failed_shards(preview | _now() | {"dryRun": False, "results": results})
@@ -271,17 +282,19 @@ class Deletion:
     def repeated(self) -> Flow[JsonObject]:
         """Repeat the deletion until no object matches, or until no match can be deleted. Return the totals."""
         deleted: list[JsonObject] = []
-        number, patience = 0, Patience(self.connection, "the deletion")
+        number = 0
+        patience = Patience(self.connection, "the deletion")
         deletion = self
         while True:
             answer = yield from patience.retry_flow(deletion.once, self.class_name)
             deletion = replace(self, warns=False)
-            if not 0 < _count(answer, "successful") < _count(answer, "matches"):
-                return _with_deleted(_with_rest_failed(answer), number, deleted)
+            should_continue = 0 < _count(answer, "successful") < _count(answer, "matches")
+            if not should_continue:
+                return _with_deleted(_with_remaining_failed(answer), number, deleted)
             number += _count(answer, "successful")
             deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
 
-    def _takes_message(self) -> Flow[bool]:
+    def _should_use_message(self) -> Flow[bool]:
         """Return True if the deletion should be sent over the message API, which uses the server's clock.
 
         The timestamp only matters for a class with several replicas. Other classes use the REST API, which saves a
@@ -342,7 +355,7 @@ def _attempted(answer: JsonObject) -> int:
     return min(_count(answer, "matches"), _count(answer, "limit") or _count(answer, "matches"))
 
 
-def _is_of_shard(item: JsonObject) -> bool:
+def _is_shard_failure(item: JsonObject) -> bool:
     """Return True if an entry reports the failure of a whole shard. The shard may have no matching objects."""
     return not item.get("id") and item.get("status") != "SUCCESS"
 
@@ -354,8 +367,8 @@ def _with_failed_shards(answer: JsonObject) -> JsonObject:
     """
     objects = [_with_advice(item) for item in _objects(answer)]
     failed = _attempted(answer) - _count(answer, "successful")
-    if any(map(_is_of_shard, objects)):
-        objects = [item for item in objects if failed or not _is_of_shard(item)]
+    if any(map(_is_shard_failure, objects)):
+        objects = [item for item in objects if failed or not _is_shard_failure(item)]
     elif _count(answer, "limit") and failed > _count(answer, "failed"):
         objects.append(_shard_failure())
     elif not objects:
@@ -377,7 +390,7 @@ def _with_advice(item: JsonObject) -> JsonObject:
     return item | {"errors": {"error": [{"message": with_advice(reason)}]}}
 
 
-def _with_rest_failed(answer: JsonObject) -> JsonObject:
+def _with_remaining_failed(answer: JsonObject) -> JsonObject:
     """Return the last response of a repeated deletion, with all remaining matches counted as failed.
 
     If the last request had failures, the matches beyond the server's limit were never tried. A response without
@@ -403,7 +416,7 @@ def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
     A deletion by the listed uuids does not see these matches. They are beyond the server's limit or in a failed shard.
     Matches in a failed shard are also counted as failed.
     """
-    listed = sum(not _is_of_shard(item) for item in _objects(preview))
+    listed = sum(not _is_shard_failure(item) for item in _objects(preview))
     failed = max(0, _attempted(preview) - listed) if listed < len(_objects(preview)) else 0
     failures = [_shard_failure()] if failed else []
     totals: JsonObject = {
@@ -451,8 +464,9 @@ def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[
 
 def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
     """Return True if no node is still indexing vectors for these tenants. None in `tenants` means all shards."""
-    if (nodes := (yield from read_nodes(class_name))) is None:
-        return (yield from _is_indexed_here(class_name, tenants))
+    nodes = yield from read_nodes(class_name)
+    if nodes is None:
+        return (yield from _is_indexed_on_one_node(class_name, tenants))
     for node in nodes:
         if node.get("status") not in {None, "HEALTHY"}:
             raise WeaviateConnectionError(
@@ -465,7 +479,7 @@ def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
     return True
 
 
-def _is_indexed_here(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
+def _is_indexed_on_one_node(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
     """Return True if the node that responds has indexed the vectors of these tenants.
 
     This is the fallback for users who have the permission to read the class, but not the status of the nodes.

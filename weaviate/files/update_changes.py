@@ -83,18 +83,23 @@ class Changes:
     """
 
     def __init__(self, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp) -> None:
-        self._request, self._tenant, self._level = rows.request, tenant, level
+        self._request = rows.request
+        self._tenant = tenant
+        self._level = level
         self._look_up = look_up if rows.main.may_have_objects else None
         self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
-        self._plan, self._say = rows.main.plan, rows.say
+        self._plan = rows.main.plan
+        self._say = rows.say
         self._definition = definition = self._plan.definition
         self._known = properties_by_name(definition or {})
         is_hidden = definition is None and rows.main.may_have_objects
-        self.vectors = KeptVectors(rows.request.class_name, None if is_hidden else definition or {"properties": []})
+        visible_definition = None if is_hidden else (definition or {"properties": []})
+        self.vectors = KeptVectors(rows.request.class_name, visible_definition)
 
     def of_part(self, read: ReadPart) -> list[Change]:
         """Return a change for each row. The change for an invalid row has `error` set."""
-        part, found = read.part, list[Change]()
+        part = read.part
+        found: list[Change] = []
         for position, number in enumerate(read.numbers):
             item = part.items[position] if part.items else part.rows[position]
             try:
@@ -113,7 +118,8 @@ class Changes:
         A value that can't be converted to its property's type is sent unchanged, because existing programs expect the
         server's error for it in `result.failed`.
         """
-        (row,), reader = read.part.rows, read.destination.reader
+        (row,) = read.part.rows
+        reader = read.destination.reader
         as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
         if as_given:
             ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
@@ -125,7 +131,9 @@ class Changes:
 
     def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
         """Return the change for the row at `position` in `read`. Raise if the row is invalid."""
-        request, number, (values, uuid, vector) = self._request, read.numbers[position], read.entries[position]
+        request = self._request
+        number = read.numbers[position]
+        values, uuid, vector = read.entries[position]
         tenant = object_origin.tenant_of(self._tenant, request.tenant, item)
         tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
         typed = objects.typed_object(item)
@@ -133,14 +141,15 @@ class Changes:
         if isinstance(values, Exception) and has_key:
             raise values
         if typed:
-            own = uuid if has_key else None
-            change = Change(number, *objects.update_body(typed, request.class_name, own, vector, tenant), typed)
+            key_uuid = uuid if has_key else None
+            body, references = objects.update_body(typed, request.class_name, key_uuid, vector, tenant)
+            change = Change(number, body, references, typed)
             self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
             return change
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
-        creation = objects.object_body(values | references, request.class_name, uuid, _listed(vector), tenant)
-        properties, vectors = self._patched(read, read.part.rows[position], item, creation)
+        creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
+        properties, vectors = self._patch_values(read, read.part.rows[position], item, creation)
         self._check_names(properties, is_closed=self._plan.is_closed)
         if self._plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
             self._check_names(creation["properties"], is_closed=False)
@@ -150,18 +159,18 @@ class Changes:
             "properties": omit(properties, *references),
             **vector_fields(vectors),
         }
-        return Change(
-            number, body, {name: references[name] for name in references if name in properties}, None, creation
-        )
+        replaced_references = {name: references[name] for name in references if name in properties}
+        return Change(number, body, replaced_references, creation=creation)
 
-    def _patched(
+    def _patch_values(
         self, read: ReadPart, row: JsonObject, item: Any, creation: JsonObject
     ) -> tuple[JsonObject, JsonObject]:
         """Return the properties and the vectors that a row writes to an existing object.
 
         `creation` is the body that would create the object. It may have more values, such as a model's defaults.
         """
-        reader, unset = read.destination.reader, set[str]()
+        reader = read.destination.reader
+        unset: set[str] = set()
         if self._request.creates and is_pydantic(item):
             given = model_properties(item, self._request.given_class, only_given=True)
             unset = {name for name in row if name not in given and name.partition(".")[0] not in given}
@@ -259,8 +268,10 @@ class Changes:
 
         A node that is starting can return such a 404. It would also let the upsert overwrite the existing object.
         """
-        place = body["class"], body.get("tenant"), body["id"]
-        if response.status_code == 404 and self._look_up and (yield from self._look_up.exists_after_all(*place)):
+        if response.status_code != 404 or not self._look_up:
+            return
+        exists = yield from self._look_up.exists_after_all(body["class"], body.get("tenant"), body["id"])
+        if exists:
             raise ClassNotLoadedError.of(body["class"], response)
 
 
@@ -286,15 +297,14 @@ def _creation_body(change: Change) -> JsonObject:
 
     whole = objects.replacement_body(change.typed, body["class"], body["id"], None, body.get("tenant"))
     properties = {name: value for name, value in whole["properties"].items() if value is not None}
-    return (
-        whole | {"properties": properties} | vector_fields(vectors_of(additional_of(change.typed)) | vectors_of(body))
-    )
+    vectors = vectors_of(additional_of(change.typed)) | vectors_of(body)
+    return whole | {"properties": properties} | vector_fields(vectors)
 
 
-def _listed(vector: Any) -> Any:
+def _plain_vector(vector: Any) -> Any:
     """Return a copy of a vector, or of a dict of named vectors, in a format that single-object writes accept."""
     if is_mapping(vector):
-        return {name: _listed(each) for name, each in vector.items() if each is not None} or None
+        return {name: _plain_vector(each) for name, each in vector.items() if each is not None} or None
     return vector.tolist() if isinstance(vector, ColumnVector) else detached(vector)
 
 

@@ -58,7 +58,7 @@ _TURN = 50
 _MOST_OUTAGES = 10
 """The update stops after this many objects in a row have failed because the server was unavailable, despite retries."""
 
-_MOST_REFUSALS = 1000
+_MOST_REJECTIONS = 1000
 """An update by a filter stops if this many objects fail before the first success, since all get the same values."""
 
 _WAITING_BYTES = 2**25
@@ -95,7 +95,8 @@ class UpdateArguments:
         known = [*FileOptions.__annotations__, *(each.name for each in fields(self))]
         for name in self.options.keys() - FileOptions.__annotations__.keys():  # such as a misspelled dry_run
             raise TypeError(f"update_objects has no argument {name!r}{did_you_mean(name, known)}")
-        kind, is_one = type_name(self.changes), is_mapping(self.changes) or typed_object(self.changes) is not None
+        kind = type_name(self.changes)
+        is_one = is_mapping(self.changes) or typed_object(self.changes) is not None
         if self.where is not None:  # if a misspelled key were ignored, the filter would match more objects
             where_node(self.where, default_checker("schema"))
         if self.where is not None and self.all_objects:
@@ -123,7 +124,8 @@ def update_objects(connection: Connection, arguments: UpdateArguments) -> Update
     def ask(flow: Flow[None]) -> None:
         connection.run(patience.retry_requests(flow))
 
-    threads, patience = BackgroundThreads[_Lane](connection.drive), Patience(connection, "the update")
+    threads = BackgroundThreads[_Lane](connection.drive)
+    patience = Patience(connection, "the update")
     rows = _rows_of(connection, arguments)
     start_rows(rows, ask)
     update = _Update(connection, arguments, rows, threads.start, patience)
@@ -152,7 +154,8 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
     async def ask(flow: Flow[None]) -> None:
         await connection.run(patience.retry_requests(flow))
 
-    tasks, patience = BackgroundTasks[_Lane](connection.drive), Patience(connection, "the update")
+    tasks = BackgroundTasks[_Lane](connection.drive)
+    patience = Patience(connection, "the update")
     rows = _rows_of(connection, arguments)
     await start_rows_async(rows, ask)
     update = _Update(connection, arguments, rows, tasks.start, patience)
@@ -179,13 +182,18 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
 
 def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImport:
     """Return the `RowImport` that reads the changes. In an update by a filter, the new values form a single row."""
-    given, changes = arguments.class_name, arguments.changes
-    name, tenant = class_name_of(given), tenant_of(arguments.tenant, connection.tenant, given)
+    given = arguments.class_name
+    changes = arguments.changes
+    name = class_name_of(given)
+    tenant = tenant_of(arguments.tenant, connection.tenant, given)
     uuid = uuid_source(arguments.uuid, name)
     if not arguments.has_rows:
         tenant = tenant_of(arguments.tenant, connection.tenant, changes, given)
-        changes, uuid = [dict(class_and_properties(changes, given, tenant)[1])], _any_uuid
-    is_implied, options = arguments.tenant is None, arguments.options
+        _, new_values = class_and_properties(changes, given, tenant)
+        changes = [dict(new_values)]
+        uuid = _placeholder_uuid
+    is_implied = arguments.tenant is None
+    options = arguments.options
     request = ImportRequest(
         name, uuid, arguments.vector, tenant, options, given, is_implied, patches=True, creates=arguments.upsert
     )
@@ -195,7 +203,7 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
     return rows
 
 
-def _any_uuid(_: object) -> str:
+def _placeholder_uuid(_: object) -> str:
     """Return a placeholder uuid for the single row of an update by a filter. Each match replaces it with its uuid."""
     return random_uuid()
 
@@ -255,7 +263,10 @@ class _Update:
         """The number of rows to read at once, or None for the default. A generator's rows are sent as they come."""
         self.error: BaseException | None = None
         self.is_stopped = False
-        self._connection, self._arguments, self._rows, self._start = connection, arguments, rows, start
+        self._connection = connection
+        self._arguments = arguments
+        self._rows = rows
+        self._start = start
         level = arguments.consistency_level
         self._changes = Changes(rows, arguments.tenant, level, UuidLookUp(connection, level, patience))
         self._name = class_name_of(arguments.class_name)
@@ -284,7 +295,8 @@ class _Update:
 
     def prepare(self) -> Flow[None]:
         """Build and check the change that all matches of a filter share, and set up `matches`. Do nothing for rows."""
-        arguments, rows = self._arguments, self._rows
+        arguments = self._arguments
+        rows = self._rows
         if arguments.has_rows:
             return
         for part in rows.parts(None):
@@ -347,9 +359,12 @@ class _Update:
         self._begin_turn(lane)
 
     def _begin_turn(self, lane: _Lane) -> None:
-        if lane.changes and not (lane.is_sending or self.is_stopped or (self._is_first and self.is_sending)):
-            lane.is_sending = True
-            self._start(lane, self._turn(lane.changes[:_TURN], lane.outcomes))
+        if not lane.changes or lane.is_sending or self.is_stopped:
+            return
+        if self._is_first and self.is_sending:
+            return
+        lane.is_sending = True
+        self._start(lane, self._turn(lane.changes[:_TURN], lane.outcomes))
 
     def _turn(self, changes: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
         """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
@@ -370,19 +385,22 @@ class _Update:
         The connection does not retry PATCH requests in general, but this patch is idempotent. False means that an
         existing object was updated.
         """
-        arguments, retry = self._arguments, self._connection.retry_policy.settings
+        arguments = self._arguments
+        retry = self._connection.retry_policy.settings
         flow = self._changes.check if arguments.dry_run else self._changes.apply
         attempts = Attempts(self._name, retries=0 if retry is None or arguments.dry_run else retry.attempts)
-        attempt, is_doubtful = 0, bool(change.references)  # references need extra requests, so a part may be stored
+        attempt = 0
+        is_doubtful = bool(change.references)  # references need extra requests, so a part may be stored
         while True:
             attempt += 1
             try:
                 is_created = yield from self._connection.steps(flow(change))
             except WeaviateBaseError as error:
                 is_doubtful |= may_be_stored(error)
-                may_pass = yield from self._connection.steps(self._patience.wait_after(error, attempts))
-                if not may_pass or self.is_stopped:
-                    return _Failure(error, attempt, None if is_doubtful and not arguments.dry_run else False)
+                should_retry = yield from self._connection.steps(self._patience.wait_after(error, attempts))
+                if not should_retry or self.is_stopped:
+                    stored = None if is_doubtful and not arguments.dry_run else False
+                    return _Failure(error, attempt, stored)
             except ROW_ERRORS as error:
                 return _Failure(error, 0, stored=False)
             else:
@@ -408,7 +426,8 @@ class _Update:
         Stops the update if the failures show that the remaining objects would fail too.
         """
         done = list(zip(lane.changes, lane.outcomes, strict=False))
-        lane.changes, lane.outcomes = lane.changes[len(done) :], []
+        lane.changes = lane.changes[len(done) :]
+        lane.outcomes = []
         self._waiting -= len(done)
         for change, outcome in done:
             self._waiting_bytes -= change.size
@@ -419,7 +438,7 @@ class _Update:
                 continue
             self._fail(change, change.whole_body, outcome)
             self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1
-            is_hopeless = self.matches is not None and not self._updated and len(self._failed) >= _MOST_REFUSALS
+            is_hopeless = self.matches is not None and not self._updated and len(self._failed) >= _MOST_REJECTIONS
             if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
                 self.stop(self.error or outcome.error)
         return len(done)
@@ -442,7 +461,8 @@ class _Update:
 
     def stop(self, error: BaseException) -> None:
         """Stop sending changes, and keep the error so that `report` raises it."""
-        self.is_stopped, self.error = True, error
+        self.is_stopped = True
+        self.error = error
         self._patience.give_up()
 
     def report(self) -> UpdateResult:
@@ -464,7 +484,8 @@ class _Update:
                 )
             raise error
         if result.failed:
-            first, verb = result.failed[0], "would not be" if result.dry_run else "were not"
+            first = result.failed[0]
+            verb = "would not be" if result.dry_run else "were not"
             warnings.warn(
                 f"{len(result.failed)} of {count_text(result.matches)} {verb} updated, see result.failed. "
                 f"First: {printable(first.uuid or f'row {first.index}')}: {printable(first.reason)}",
@@ -483,7 +504,14 @@ class _Update:
         for lane in self._lanes:
             self._count(lane)
             for place, change in enumerate(lane.changes):
-                self._fail(change, change.whole_body, in_flight if lane.is_sending and not place else waiting)
-        failed, seconds = sorted(self._failed, key=lambda item: item.index), time.monotonic() - self._started
-        counts = self._read, self._updated, self._created, self._unchanged
-        return UpdateResult(*counts, failed, self._arguments.dry_run, seconds)
+                is_in_flight = lane.is_sending and place == 0
+                self._fail(change, change.whole_body, in_flight if is_in_flight else waiting)
+        return UpdateResult(
+            matches=self._read,
+            updated=self._updated,
+            created=self._created,
+            unchanged=self._unchanged,
+            failed=sorted(self._failed, key=lambda item: item.index),
+            dry_run=self._arguments.dry_run,
+            seconds=time.monotonic() - self._started,
+        )
