@@ -94,6 +94,50 @@ def search(text):
         query = query.with_bm25(text)
     Ticket(assignee="ann")
     return query.into(Patch).do()  # ! Patch.assignee is always None, because it is not a property of Ticket
+## a field that would always be None, while other code has its old name
+class Row:
+    def __init__(self, who):
+        self.assignee = who
+def assign(who, ticket: Ticket):
+    ticket.assignee = who
+    found = client.data_object.get_by_id(uuid, class_name=Ticket)
+    found.assignee = who
+    notify(Row(who=who), {"assignee": who}).send(assignee=who)
+    client.data_object.update({"assignee": who}, Ticket, uuid)  # ! no property 'assignee'
+    return client.query.get(Ticket).into(Patch).do()  # ! Patch.assignee is always None
+## a computed name of a field, and a key that is only written to the class
+def change(target, name, who):
+    setattr(target, name, Ticket(assignee=who))
+    client.data_object.update({"assignee": who}, Ticket, uuid)  # ! no property 'assignee'
+    return client.query.get(Ticket).into(Patch).do()  # ! Patch.assignee is always None
+## models that are validated from the attributes of typed objects
+class Meta(BaseModel):
+    source: str
+class Card(BaseModel):
+    model_config = ConfigDict(from_attributes=True)
+    closedBy: str
+    @classmethod
+    def of(cls, ticket: Ticket):
+        return cls.model_validate(ticket)  # ! Card.closedBy is not a property of Ticket, did you mean 'closed_by'
+class Page(BaseModel, from_attributes=True):
+    meta: Meta
+class Store:
+    def first(self) -> Ticket | None: ...
+    async def read(self, query):
+        Page.model_validate(self.first())  # ! Meta.source is not a property of TicketMeta
+        hits = await client.query.get(Ticket).with_limit(2).do()
+        [Patch.model_validate(hit, from_attributes=True) for hit in hits]  # ! Patch.assignee is always None
+        Card.model_validate(hits[0])  # ! Card.closedBy
+        Card.model_validate(client.data_object.get_by_id(uuid, class_name=Ticket))  # ! Card.closedBy
+        [Card.from_orm(each) for each in client.data_object.iterate(Ticket)]  # ! Card.closedBy
+## names in the clauses of a typed class
+query = client.query.get(Ticket, [Ticket.subject]).with_limit(3)
+query.copy().with_bm25("ann", ["assignee^1.5", Ticket.subject]).do()  # ! no property assignee
+client.query.get(Ticket).with_bm25("ann", ["email"]).do()  # ! no property email
+client.query.get(Ticket).with_where({"path": ["assignee"], "operator": "Equal", "valueText": "a"})  # ! assignee
+client.query.get(Ticket).with_sort({"path": ["assignee"]})  # ! assignee
+client.query.get(Ticket).with_additional(["id", "distnce"])  # ! distnce
+client.query.aggregate(Ticket).with_group_by_filter(["assignee"]).with_meta_count()  # ! assignee
 ## an alias
 class Hit(BaseModel):
     person: Annotated[str, Field(alias="assignee")]
@@ -152,6 +196,57 @@ class Hit:
     tags: list[str] = dataclasses.field(default_factory=list)
 for hit in client.query.get(Ticket).into(Hit).do() + client.query.get(Customer).into(Hit).do():
     hit.link = "/"
+## the ways in which a program sets a field of a result
+class Linked(BaseModel):
+    subject: str | None = None
+    a: str | None = None
+    def link(self):
+        self.a = "/"
+class Hit(Linked):
+    b: str | None = None
+    c: str | None = None
+    d: str | None = None
+    e: str | None = None
+@dataclasses.dataclass
+class Row:
+    subject: str
+    f: str | None = None
+    g: str | None = None
+def change(result, **values):
+    for name, value in values.items():
+        setattr(result, name, value)
+def decorate(result):
+    result.b = "/"
+hit, row = client.query.get(Ticket).into(Hit).do()[0], client.query.get(Ticket).into(Row).do()[0]
+changes = {"d": "/"}
+hit.model_copy(update={"c": "/"}).model_copy(update=changes)
+Hit(e="/")
+dataclasses.replace(row, f="/")
+change(row, g="/")
+## models that are validated from attributes
+class Card(BaseModel, from_attributes=True):
+    uuid: object
+    closed_by: str | None
+    person: str = Field(alias="owner")
+    kind: str = "ticket"
+    email: str | None = None
+    rank: int | None = None
+class Title(BaseModel):
+    title: str
+    @pydantic.model_validator(mode="before")
+    @classmethod
+    def of_ticket(cls, ticket):
+        return {"title": ticket.subject}
+def from_database(row):
+    return Card.model_validate(row)
+for ticket in client.query.get(Ticket).do():
+    Card.model_validate(ticket), Title.model_validate(ticket)
+## the clauses of a typed class
+client.query.get(Ticket).with_bm25("ann", ["owner^1.5", Ticket.subject.boost(2)]).with_additional("id score").do()
+client.query.get(Ticket, Ticket.subject).with_where(Ticket.owner == "ann").with_sort(Ticket.subject.asc()).do()
+client.query.aggregate(Ticket).with_group_by_filter([Ticket.owner]).with_fields(Ticket.owner.agg.count).do()
+client.query.aggregate(Ticket).with_where({"path": ["owner"], "operator": "Equal", "valueText": "ann"}).with_meta_count().do()
+client.query.get(Ticket).with_additional((Ticket.additional.id, Ticket.additional.creation_time)).do()
 ## columns of an import
 @dataclasses.dataclass
 class Row:

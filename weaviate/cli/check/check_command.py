@@ -22,7 +22,7 @@ from weaviate.cli.check.model_fields import ModelCheck
 from weaviate.cli.check.project_files import Project
 from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_purpose, query_kind
 from weaviate.cli.check.query_rules import ANY_CLASS, missing_name
-from weaviate.cli.check.replay import Judge, Replay, replay_with_default
+from weaviate.cli.check.replay import Judge, Replay, for_typed_class, replay_with_default
 from weaviate.cli.check.ways import Goal, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
 from weaviate.connect.json_source import json_object
@@ -186,7 +186,7 @@ class ProjectCheck:
         reasons = [reason for replay in replays for reason in replay.reasons]
         is_checked, is_whole = any(each.is_checked for each in replays), not reasons
         unreached = "nothing of it is written out" if replays else "no way through the code to it could be followed"
-        if not is_whole and self._models.is_for_typed_class(source, call):
+        if not is_whole and self._models.typed_class_name(source, call):
             reasons = ["a typed class, which type checkers check"]
         self._count(source, call, reasons if reasons or is_checked else [unreached], is_checked=is_checked)
         name = getattr(source.scope_of(call).node, "name", None)
@@ -217,6 +217,8 @@ class ProjectCheck:
     def _replay_one(self, way: Way, trace: Trace) -> Replay:
         """Replay a query. A test of its class, as in `if name != "Note"`, may rule out the default."""
         call = way.goal.call
+        if query_kind(call) in {"get", "aggregate"} and (name := self._models.typed_class_name(way.goal.source, call)):
+            return Replay(for_typed_class(trace, name), self._judge)
         given = call.args[:1] or [keyword.value for keyword in call.keywords if keyword.arg == "class_name"]
         if any(ast.unparse(node) in subjects for node in given for subjects in way.subjects.values()):
             return Replay(trace, self._judge)

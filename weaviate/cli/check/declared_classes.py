@@ -47,6 +47,7 @@ class DeclaredField:
 class DeclaredModel:
     """A pydantic model, a dataclass or an attrs class, with all that it inherits."""
 
+    scope: Scope
     name: str = ""
     fields: dict[str, DeclaredField] = field(default_factory=dict[str, DeclaredField])
     is_pydantic: bool = False
@@ -63,6 +64,11 @@ class DeclaredModel:
     def has_own_input(self) -> bool:
         """True if a method may fill any field."""
         return bool(self.hooks & _OWN_INPUT)
+
+    @property
+    def converts_input(self) -> bool:
+        """True if a method may replace the object that the model is validated from."""
+        return bool(self.hooks & {"model_validate", "model_validator", "root_validator"})
 
 
 class DeclaredClasses:
@@ -134,7 +140,7 @@ class DeclaredClasses:
         return model
 
     def _inherited(self, scope: Scope, node: ast.ClassDef) -> DeclaredModel | None:
-        model = DeclaredModel(node.name)
+        model = DeclaredModel(scope, node.name)
         for base in reversed(node.bases):
             found = self._types.of(scope.parent or scope, base.value if isinstance(base, ast.Subscript) else base)
             if not isinstance(found, Defined) and last_name(base) in _PLAIN_BASES:

@@ -18,7 +18,14 @@ _CONTAINERS = frozenset(
     {"AsyncIterable", "AsyncIterator", "Collection", "Generator", "Iterable", "Iterator", "List", "Sequence"}
     | {"list", "set", "tuple"}
 )
-_CONSTRUCTORS = frozenset({"model_construct", "model_validate", "model_validate_json"})
+_CONSTRUCTORS = frozenset({"from_orm", "model_construct", "model_validate", "model_validate_json"})
+_READS = {
+    ("query", "get"): 0,
+    ("data_object", "get"): None,
+    ("data_object", "get_by_id"): None,
+    ("data_object", "iterate"): 0,
+}
+"""The resources and methods that read objects, with the position of the class. None stands for a keyword."""
 _KEEPS_NAMES = frozenset({"exclude_defaults", "exclude_none", "exclude_unset", "mode"})
 """The keywords of `model_dump` after which any field may be there, under its own name."""
 
@@ -42,7 +49,7 @@ class Dump:
 
 @dataclass(frozen=True)
 class Query:
-    """A query for a class."""
+    """A query whose results are objects of a class."""
 
     scope: Scope
 
@@ -100,12 +107,14 @@ class DeclaredTypes:
             case ast.Attribute(value=value, attr=name):
                 owner = self.of(scope, value)
                 return self._imported(owner, name) if isinstance(owner, Imported) else None
+            case ast.Subscript(value=value, slice=index) if isinstance(items := self.of(scope, value), Many):
+                return items if isinstance(index, ast.Slice) else Defined(items.scope, is_instance=True)
             case ast.Await(value=value):
                 return self.of(scope, value)
             case ast.Call():
                 return self._result(scope, node)
-            case ast.List(elts=items) | ast.Tuple(elts=items):
-                return _many(_agreed([self.of(scope, item) for item in items]))
+            case ast.List(elts=listed) | ast.Tuple(elts=listed):
+                return _many(_agreed([self.of(scope, item) for item in listed]))
             case ast.ListComp(elt=item) | ast.GeneratorExp(elt=item):
                 return _many(self.of(scope, item))
             case _:
@@ -130,13 +139,18 @@ class DeclaredTypes:
     def _result(self, scope: Scope, call: ast.Call) -> object:
         if isinstance(call.func, ast.Attribute):
             name = call.func.attr
-            if name == "get" and last_name(call.func.value) == "query":
-                found = self.of(scope, argument(call, 0, "class_name"))
-                return Query(found.scope) if isinstance(found, Defined) and not found.is_instance else None
+            if (last_name(call.func.value), name) in _READS:
+                return self._read(scope, call, last_name(call.func.value), name)
             owner = self.of(scope, call.func.value)
-            if not isinstance(owner, Imported):
+            if isinstance(owner, Query) and name == "into":
+                result_class = _instance(self.of(scope, argument(call, 0, "result_class")))
+                return result_class and Query(result_class.scope)
+            if isinstance(owner, Imported):
+                function = self._imported(owner, name)
+            elif isinstance(owner, Defined) and name in owner.scope.bound:
+                function = self._name(owner.scope, name)
+            else:
                 return _method_result(owner, name, call)
-            function = self._imported(owner, name)
         else:
             function = self.of(scope, call.func)
         if not isinstance(function, Defined) or function.is_instance:
@@ -145,6 +159,26 @@ class DeclaredTypes:
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and parent is not None:
             return None if node.decorator_list else self.annotated(parent, node.returns)
         return _instance(function)
+
+    def _read(self, scope: Scope, call: ast.Call, resource: str, method: str) -> object:
+        """Return the result of a call that reads a class, such as `data_object.get_by_id(uuid, class_name=Ticket)`."""
+        found = _instance(self.of(scope, argument(call, _READS[resource, method], "class_name")))
+        if found is None:
+            return None
+        if resource == "query":
+            return Query(found.scope)
+        is_one_object = method != "iterate" and argument(call, 0, "uuid") is not None
+        return found if is_one_object else Many(found.scope)
+
+    def ancestors(self, scope: Scope) -> set[Scope]:
+        """Return a class and all of its bases that the project defines."""
+        found = [scope]
+        for child in found:  # the list grows while it is read
+            for base in getattr(child.node, "bases", ()):
+                parent = self.of(child.parent or child, base.value if isinstance(base, ast.Subscript) else base)
+                if isinstance(parent, Defined) and parent.scope not in found:
+                    found.append(parent.scope)
+        return set(found)
 
     def _name(self, scope: Scope, name: str) -> object:
         while name not in scope.bound and scope.parent is not None:
@@ -164,7 +198,7 @@ class DeclaredTypes:
             return Defined(source.scopes[node])
         match source.parents[node], node:
             case ast.arguments(vararg=many, kwarg=named), ast.arg(annotation=hint) if node not in (many, named):
-                return self.annotated(scope.parent or scope, hint)
+                return self.annotated(scope.parent or scope, hint) if hint else _receiver(scope, node)
             case ast.Import(), ast.alias(name=name, asname=asname):
                 return Imported(source, name if asname else name.partition(".")[0])
             case ast.ImportFrom(module=module, level=level), ast.alias(name=name):
@@ -197,7 +231,17 @@ def _bindings(scope: Scope) -> dict[str, list[ast.AST]]:
     return found
 
 
+def _receiver(method: Scope, parameter: ast.AST) -> Defined | None:
+    """Return the value of the parameter `self` or `cls` of a method, and None for any other parameter."""
+    name = getattr(parameter, "arg", "")
+    if name not in {"self", "cls"} or method.parent is None or not isinstance(method.parent.node, ast.ClassDef):
+        return None
+    return Defined(method.parent, is_instance=name == "self")
+
+
 def _method_result(owner: object, name: str, call: ast.Call) -> object:
+    if isinstance(owner, Query) and name == "do":
+        return Many(owner.scope)
     if isinstance(owner, Query) or owner is _PENDING:
         return owner if name.startswith("with_") or name in {"and_where", "copy"} else None
     if not isinstance(owner, Defined):

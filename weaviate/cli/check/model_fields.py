@@ -8,15 +8,15 @@ from __future__ import annotations
 import ast
 import re
 from dataclasses import replace
-from functools import cached_property
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.result_classes import Field, source_by_name
 from weaviate.classes.row_names import names_in_python, unknown_fields
+from weaviate.cli.check.assigned_fields import AssignedFields
 from weaviate.cli.check.declared_classes import DeclaredClasses
 from weaviate.cli.check.declared_types import DeclaredTypes, Dump, Many, Query, argument, last_name
 from weaviate.cli.check.known_values import Defined
@@ -27,7 +27,7 @@ from weaviate.files.import_request import ImportRequest
 from weaviate.files.row_edits import RowEdits
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping
 
     from weaviate.classes.record import Model
     from weaviate.cli.check.declared_classes import DeclaredField, DeclaredModel
@@ -35,13 +35,25 @@ if TYPE_CHECKING:
     from weaviate.files.sources import FileOptions
     from weaviate.types import JsonObject
 
-_MAY_HAVE_USE = re.compile(r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump")
+_MAY_HAVE_USE = re.compile(
+    r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump|model_validate|from_orm"
+)
 _WRITES = {
     **dict.fromkeys(("create", "update", "replace", "add_data_object"), (0, "data_object", 1)),
     "import_objects": (0, "objects", 1),
     "update_objects": (1, "changes", 0),
 }
 """The position and the name of the argument with the objects, and the position of the class."""
+
+_Rule: TypeAlias = "Callable[[Any, DeclaredModel, DeclaredField], str | None]"
+
+
+class _Unread(NamedTuple):
+    """A field of a model that a typed class does not fill."""
+
+    owner: DeclaredModel
+    item: DeclaredField
+    message: str
 
 
 class ModelCheck:
@@ -51,9 +63,13 @@ class ModelCheck:
         self._project, self._definitions = project, definitions
         self._types = DeclaredTypes(project)
         self._classes = DeclaredClasses(self._types)
-        self._unfilled: list[tuple[Source, ast.Call, DeclaredField, str]] = []
+        self._unfilled: list[tuple[Source, ast.Call, _Unread]] = []
         self._filled: set[str] = set()
         """The places of the fields that some query may fill."""
+        self._validated_from_others: set[str] = set()
+        """The places of the fields that `model_validate` may fill from anything but a typed object."""
+        self._written: set[ast.AST] = set()
+        """The nodes of the code that is written to typed classes."""
         self.skipped: list[str] = []
 
     def problems(self) -> Iterator[tuple[Source, ast.Call, str]]:
@@ -67,22 +83,23 @@ class ModelCheck:
                     yield from ((source, call, message) for message in self._of_call(source, call))
                 except RecursionError:
                     self.skipped.append(f"{source.place(call.lineno)}: skipped, because it is nested too deeply")
-        for source, call, item, message in self._unfilled:
-            if item.place not in self._filled and item.name not in self._set_names:
-                yield source, call, message
+        yield from self._always_none()
 
-    def is_for_typed_class(self, source: Source, call: ast.Call) -> bool:
-        """Return True if the first argument of a call is a typed class."""
-        return self._typed(source.scope_of(call), argument(call, 0, "class_name")) is not None
+    def typed_class_name(self, source: Source, call: ast.Call) -> str | None:
+        """Return the server's name for the first argument of a call, or None if that is not a typed class."""
+        kind = self._typed(source.scope_of(call), argument(call, 0, "class_name"))
+        return None if kind is None else kind.__collection__
 
     def _of_call(self, source: Source, call: ast.Call) -> Iterator[str]:
         name = last_name(call)
         if isinstance(call.func, ast.Attribute) and name == "into":
             yield from self._of_into(source, call, call.func.value)
+        elif isinstance(call.func, ast.Attribute) and name in {"from_orm", "model_validate"}:
+            yield from self._of_validation(source, call, call.func.value)
         elif isinstance(call.func, ast.Attribute) and name in _WRITES:
             if "_" in name or last_name(call.func.value) == "data_object":
                 yield from self._of_write(source.scope_of(call), call)
-        elif any(keyword.arg is None for keyword in call.keywords):
+        elif call.keywords:
             yield from self._of_constructor(source.scope_of(call), call)
 
     def _typed(self, scope: Scope, node: ast.expr | None) -> type[Model] | None:
@@ -99,34 +116,61 @@ class ModelCheck:
         if not isinstance(query, Query) or not (kind := self._classes.typed(query.scope)):
             self._filled.update(item.place for item in model.fields.values())
             return
-        for owner, item, problem in self._unread(kind, model, query.scope, set()):
-            if item.default is None:
-                yield f"{problem} ({item.place})"
-            elif ast.unparse(item.default) == "None" and not owner.has_own_input:
-                self._unfilled.append((source, call, item, f"{problem} ({item.place})"))
+        yield from self._of_read(source, call, self._unread(kind, model, query.scope, _problem_of_into, set()))
+
+    def _of_validation(self, source: Source, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
+        """Check `Card.model_validate(ticket)`. It reads attributes: without `from_attributes`, it always fails."""
+        scope = source.scope_of(call)
+        result, given = self._types.of(scope, receiver), self._types.of(scope, argument(call, 0, "obj"))
+        if not isinstance(result, Defined) or not (model := self._classes.model(result.scope)):
+            return
+        if not isinstance(given, Defined) or not (kind := self._classes.typed(given.scope)):
+            self._validated_from_others.update(self._places_in(model))
+            return
+        yield from self._of_read(source, call, self._unread(kind, model, given.scope, _problem_of_attribute, set()))
+
+    def _places_in(self, model: DeclaredModel) -> set[str]:
+        """Return the places of the fields of a model, and of the models in those fields."""
+        models = [model]
+        for outer in models:  # the list grows while it is read
+            inner = (self._classes.model(item.inner) for item in outer.fields.values() if item.inner)
+            models += [each for each in inner if each and each not in models]
+        return {item.place for each in models for item in each.fields.values()}
+
+    def _of_read(self, source: Source, call: ast.Call, unread: Iterable[_Unread]) -> Iterator[str]:
+        """Yield the problems of required fields, and keep those of optional fields until all calls are known."""
+        for each in unread:
+            if each.item.default is None:
+                yield each.message
+            elif ast.unparse(each.item.default) == "None" and not each.owner.has_own_input:
+                self._unfilled.append((source, call, each))
+
+    def _always_none(self) -> Iterator[tuple[Source, ast.Call, str]]:
+        """Yield the optional fields that no typed class fills, and that the program does not set."""
+        unfilled = [entry for entry in self._unfilled if entry[2].item.place not in self._filled]
+        if not unfilled:
+            return
+        assigned = AssignedFields(self._project, self._types, {each.item.name for *_, each in unfilled}, self._written)
+        for source, call, (owner, item, message) in unfilled:
+            has_other_source = last_name(call) != "into" and item.place in self._validated_from_others
+            if not has_other_source and not assigned.may_set(owner.scope, item.name):
+                yield source, call, message
 
     def _unread(
-        self, kind: Any, model: DeclaredModel, home: Scope, seen: set[tuple[Any, int]]
-    ) -> Iterator[tuple[DeclaredModel, DeclaredField, str]]:
-        """Yield the fields that a query does not fill, also in nested objects and behind references to one class."""
+        self, kind: Any, model: DeclaredModel, home: Scope, problem_of: _Rule, seen: set[tuple[Any, int]]
+    ) -> Iterator[_Unread]:
+        """Yield the fields that a read does not fill, also in nested objects and behind references to one class."""
         seen.add((kind, id(model)))
         for item in model.fields.values():
             if item.read_as is None:
                 continue
-            name = f"{model.name}.{item.name}"
-            try:
-                found = source_by_name(kind, Field(item.name, item.read_as, Any, item.default is not None), name)
-            except QueryTypeError as error:
-                yield model, item, str(error)
-                continue
-            if found is None:
-                hint = did_you_mean(item.name, [each.attribute for each in properties_of(kind).values()])
-                yield model, item, f"{name} is always None, because it is not a property of {kind.__name__}{hint}"
+            if problem := problem_of(kind, model, item):
+                yield _Unread(model, item, f"{problem} ({item.place})")
                 continue
             self._filled.add(item.place)
             inner, target = item.inner and self._classes.model(item.inner), self._behind(kind, item, home)
             if inner and target and (target, id(inner)) not in seen:
-                yield from self._unread(target, inner, home, seen)
+                yield from self._unread(target, inner, home, problem_of, seen)
 
     def _behind(self, kind: Any, item: DeclaredField, home: Scope) -> Any:
         found = find_property(kind, item.name) or find_property(kind, item.read_as or "")
@@ -136,36 +180,15 @@ class ModelCheck:
         others = map(self._classes.typed, self._classes.beside(home))
         return next((other for other in others if other and other.__collection__ == targets[0]), None)
 
-    @cached_property
-    def _set_names(self) -> set[str]:
-        """The names that the program may set in a result: as attributes, as keywords, or as the keys of dicts."""
-        wanted, found = {item.name for _, _, item, _ in self._unfilled}, set[str]()
-        for path, text in self._project.texts.items():
-            if wanted.isdisjoint(re.findall(r"\w+", text)):
-                continue
-            source = self._project.source(path)
-            for node in source.parents:
-                match node:
-                    case ast.Attribute(attr=name, ctx=ast.Store()):
-                        found.add(name)
-                    case ast.Dict(keys=keys):
-                        found.update(str(key.value) for key in keys if isinstance(key, ast.Constant))
-                    case ast.Call(args=given) if "setattr" in last_name(node):
-                        found.update(str(each.value) for each in given if isinstance(each, ast.Constant))
-                    case ast.Call() if wanted & (names := {keyword.arg or "" for keyword in node.keywords}):
-                        found.update(() if self._typed(source.scope_of(node), node.func) else names)
-                    case _:
-                        pass
-        return found
-
     # Writes
 
     def _of_constructor(self, scope: Scope, call: ast.Call) -> Iterator[str]:
         """Check `Ticket(**body.model_dump())`."""
+        if not (kind := self._typed(scope, call.func)):
+            return
+        self._written.add(call)
         for given in (self._types.of(scope, keyword.value) for keyword in call.keywords if keyword.arg is None):
-            if not isinstance(given, Dump) or not (kind := self._typed(scope, call.func)):
-                continue
-            if (model := self._classes.model(given.scope)) is None:
+            if not isinstance(given, Dump) or (model := self._classes.model(given.scope)) is None:
                 continue
             for item in _dumped(model):
                 try:
@@ -179,6 +202,7 @@ class ModelCheck:
         if kind is None:
             return
         node = argument(call, position, keyword)
+        self._written.update(ast.walk(node) if node else ())
         for written in _written_rows(node):
             yield from (problem for _, problem in self._unknown(written, kind, scope, call))
         given = self._types.of(scope, node)
@@ -290,6 +314,29 @@ class ModelCheck:
             if len(path) > 1 and nested and nested[1] is getattr(find_property(kind, path[0]), "kind", None):
                 return self._field_at(*nested, path[1:])
         return model, None
+
+
+def _problem_of_into(kind: Any, model: DeclaredModel, item: DeclaredField) -> str | None:
+    """Return the reason why `into` does not fill a field, or None if it does."""
+    name = f"{model.name}.{item.name}"
+    try:
+        found = source_by_name(kind, Field(item.name, item.read_as or "", Any, item.default is not None), name)
+    except QueryTypeError as error:
+        return str(error)
+    return _not_a_property(kind, model, item) if found is None else None
+
+
+def _problem_of_attribute(kind: Any, model: DeclaredModel, item: DeclaredField) -> str | None:
+    """Return the reason why pydantic finds no attribute for a field, or None if it may find one."""
+    if model.converts_input or {item.name, item.read_as}.intersection(dir(kind)):
+        return None
+    return _not_a_property(kind, model, item)
+
+
+def _not_a_property(kind: Any, model: DeclaredModel, item: DeclaredField) -> str:
+    hint = did_you_mean(item.name, [each.attribute for each in properties_of(kind).values()])
+    consequence = "" if item.default is None else "always None, because it is "
+    return f"{model.name}.{item.name} is {consequence}not a property of {kind.__name__}{hint}"
 
 
 def _written_rows(node: ast.expr | None) -> Iterator[JsonObject]:

@@ -14,7 +14,7 @@ from graphql import GraphQLError
 from weaviate._core.arguments import class_name_of
 from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.bounds import spend
-from weaviate.cli.check.known_values import Step, Trace, is_known, is_unknown
+from weaviate.cli.check.known_values import Step, Trace, computed, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
 from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
@@ -143,6 +143,26 @@ def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
     if any(len(replay_as(name).problems) < len(replay.problems) for name in others):
         return Replay(trace, judge)
     return replay
+
+
+def for_typed_class(trace: Trace, name: str) -> Trace:
+    """Return the query of a typed class as a query by name, so that the names in its clauses are checked.
+
+    Its selection counts as computed, because type checkers check the selection.
+    """
+    start, *clauses = trace.steps
+    steps = [_without_typed_tuple(step) for step in clauses]
+    if start.name == "get":
+        return Trace([Step("get", [name, computed()], {}, start.place), *steps])
+    return Trace([Step("aggregate", [name], {}, start.place), Step("with_fields", [computed()], {}), *steps])
+
+
+def _without_typed_tuple(step: Step) -> Step:
+    """Treat a tuple of typed additional values as computed. A query by name takes only a tuple of two dicts."""
+    given = step.args[0] if step.name == "with_additional" and len(step.args) == 1 else None
+    if is_list_or_tuple(given) and isinstance(given, tuple) and any(map(is_unknown, given)):
+        return replace(step, args=[computed(given)])
+    return step
 
 
 class Replay:
