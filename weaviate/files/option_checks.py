@@ -84,8 +84,10 @@ def _check_named_columns(plan: ImportPlan) -> list[Note]:
     unknown = [name for name in selected if name_key(roles.in_python.get(name, name)) not in known]
     unknown = [name for name in unknown if name not in present and not plan.edits.has_path_into(name)]
     if unknown and any(map(plan.is_unselected, present)):
-        selects_nothing = len(unknown) == len(selected) and not source.is_cut
-        if has_all_columns or selects_nothing:
+        selects_nothing = len(unknown) == len(selected)
+        # Later rows of a stream may have the columns. But an import would first replace objects with empty ones.
+        may_go_on = source.is_cut and plan.request.patches
+        if has_all_columns or (selects_nothing and not may_go_on):
             raise FileError(_describe_missing(plan, "columns", unknown[0]))
         notes += [Note(_describe_missing(plan, "columns", name)) for name in unknown]
 

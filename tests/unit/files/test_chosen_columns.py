@@ -274,6 +274,17 @@ def test_dicts_may_lack_a_named_key_which_is_logged(books, caplog):
     assert "no column 'salry'" in caplog.text
 
 
+@pytest.mark.parametrize("kind", TYPED)
+def test_a_misspelled_choice_does_not_replace_objects_with_empty_ones(books, kind):
+    rows = [{"id": ID, "name": "Ada"}]
+    books.load(rows)
+
+    with pytest.raises(ValueError, match="no column 'nmae'"):
+        books.load(source(books, kind, rows), columns=["nmae"])
+
+    assert properties(books) == [{"name": "Ada"}]
+
+
 def test_the_command_takes_paths_and_drops_columns(books, capsys):
     path = books.file("search.json", json.dumps({"hits": {"hits": HITS}}))
     options = "--rows-key hits.hits --vector _source.embedding --columns _source.title,_index --rename _index="
