@@ -36,10 +36,12 @@ class HybridCount(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         rows = yield from rows_of(request)
-        if count_keys := request.count_keys:
+        may_lack_groups = "groupBy" in request.arguments and request.limit is not None and len(rows) >= request.limit
+        count_keys = request.count_keys
+        if count_keys and not may_lack_groups:
             meta, count = count_keys[0]
             may_be_cut = sum(section(row, meta).get(count) or 0 for row in rows) >= server_faults.HYBRID_RESULTS
-        else:  # without a count, the answer does not show if the limit was reached
+        else:  # without the count of all objects, the answer does not show if the limit was reached
             may_be_cut = bool(rows)
         if may_be_cut:
             server_faults.HYBRID_COUNT.warn(request.class_name)
