@@ -119,6 +119,7 @@ def compared_clauses(where: Any) -> list[JsonObject]:
         and clause.keys() & {"valueString", "valueText"}
         and not isinstance(_value(clause), Words)
         and listed(clause["path"])[-1] not in METADATA
+        and len(listed(clause["path"])) % 2 == 1  # other paths lack a class name, which the server reports
     ]
 
 
@@ -215,7 +216,9 @@ def _joined(operator: str, operands: list[Simplified]) -> Simplified:
     For example, `a And True` is `a`, and `a And False` is False.
     """
     if operator == "Not":
-        operand = _joined("Or", operands)
+        if len(operands) > 1:  # servers reject this filter, but they may never see it
+            raise QueryValueError(f"Not takes one operand, {len(operands)} were given: combine them with And or Or")
+        (operand,) = operands
         return not operand if isinstance(operand, bool) else combined("Not", operand)
     decisive = operator == "Or"
     if any(operand is decisive for operand in operands):
