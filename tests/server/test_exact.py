@@ -187,3 +187,24 @@ def test_a_text_in_a_nested_object_is_rejected(client, make_class):
 
     with pytest.raises(weaviate.exceptions.QueryValueError, match=r"file\.source, because it is in a nested object"):
         client.batch.delete_objects(name, text("Equal", "a.pdf", "file.source"), exact=True)
+
+
+@pytest.mark.filterwarnings("ignore:.*as it was written in a REST batch")
+def test_exact_calls_reach_an_object_whose_uuid_was_written_without_hyphens(client, make_class):
+    name = make_class(SOURCE, NUMBER)
+    written = {"class": name, "id": UUID(int=0xA).hex, "properties": {"source": "a.pdf", "number": 0}}
+    client.rest.batch.objects_create(body={"objects": [written]})
+
+    assert numbers(client, name, joined("Or", text("Equal", "b.pdf"), below(1))) == [0]
+    assert client.batch.delete_objects(name, text("Equal", "a.pdf"), exact=True)["results"]["successful"] == 1
+
+
+def test_an_exact_deletion_rejects_the_filters_that_a_plain_one_rejects(client, files):
+    neither = joined("Not", text("Equal", "a.pdf"), text("Equal", "b.pdf"))
+
+    with pytest.raises(weaviate.exceptions.QueryValueError, match="Not takes one operand, 2 were given"):
+        client.batch.delete_objects(files, neither, exact=True)
+    with pytest.raises(weaviate.exceptions.UnexpectedStatusCodeException, match=r"missing an argument|invalid path"):
+        client.batch.delete_objects(files, text("Equal", "a.pdf", "folder", "source"), exact=True)
+
+    assert numbers(client, files) == [0, 1, 2, 3]

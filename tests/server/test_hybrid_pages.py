@@ -84,6 +84,8 @@ def test_without_a_depth_deep_pages_and_the_total_are_cut_with_a_warning(client,
         beyond = rows(tickets.with_offset(90))
     with pytest.warns(UserWarning, match="only the best 100 results .* depth=1000"):
         total = rows(count)
+    with pytest.warns(UserWarning, match="only the best 100 results"):  # the limit hides the sum of the counts
+        rows(count.with_group_by_filter(["team"]).with_limit(1))
 
     assert len(beyond) == (20 if back_end.version == "1.24" else 10)
     assert total == [{"meta": {"count": 100}}]
@@ -151,3 +153,19 @@ def test_counts_warn_if_the_shards_have_different_top_values(client, make_class)
     for query in tags.with_fields("tag { topOccurrences { occurs } }"), groups.with_limit(5):
         with pytest.warns(UserWarning, match="each shard counts only its own most frequent values"):
             query.do()
+
+
+@pytest.mark.filterwarnings("ignore:.*as it was written in a REST batch")
+def test_a_page_and_the_total_have_objects_whose_uuids_were_written_in_other_spellings(client, make_class):
+    name = make_class(prop("subject", "text"), prop("n", "int"), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    spellings = [uid(0xA), uid(0xB).upper(), uid(0xC).replace("-", "")]
+    objects = [
+        {"class": name, "tenant": "anna", "id": uuid, "properties": {"subject": "printer", "n": n}}
+        for n, uuid in enumerate(spellings)
+    ]
+    client.rest.batch.objects_create(body={"objects": objects})
+    search = {"query": "printer", "alpha": 0, "depth": 100}
+
+    assert rows(client.query.get(name, ["n"]).with_hybrid(**search)) == [{"n": 0}, {"n": 1}, {"n": 2}]
+    assert rows(client.query.aggregate(name).with_hybrid(**search).with_meta_count()) == [{"meta": {"count": 3}}]

@@ -72,8 +72,12 @@ def every_object() -> JsonObject:
 
 
 def by_uuids(uuids: Iterable[str]) -> JsonObject:
-    """Return a filter for the objects with these uuids."""
-    values = in_both_cases(uuids)
+    """Return a filter for the objects with these uuids, also if they were written in upper case or without hyphens.
+
+    A REST batch indexes a uuid as it was written. Programs that use an MD5 digest as the uuid write no hyphens.
+    """
+    given = list(uuids)
+    values = [*dict.fromkeys([*in_both_cases(given), *(uuid.replace("-", "") for uuid in given)])]
     return condition("_id", "ContainsAny", valueText=values) if values else no_object()
 
 
