@@ -15,11 +15,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from weaviate.exceptions import BatchError, TenantNotFoundError
+from weaviate.util import generate_uuid5
 
 from .notes import AsyncTenantClient, Note
 from .service import new_client
 
 COLUMNS = ("source", "title", "body", "tags")
+
+csv.field_size_limit(100_000_000)  # by default, Python rejects a text of more than 131,072 characters
 
 
 class Changes(NamedTuple):
@@ -35,6 +38,8 @@ def read_notes(path: Path) -> dict[str, Note]:
     notes: dict[str, Note] = {}
     with path.open(encoding="utf-8-sig", newline="") as file:
         for number, row in enumerate(csv.DictReader(file, strict=True), 1):
+            if None in row:  # the key of the cells that have no column
+                raise ValueError(f"row {number} of {path} has more cells than the header. Put quotes around commas")
             if any(row.get(column) is None for column in COLUMNS):
                 raise ValueError(f"row {number} of {path} must have the columns {', '.join(COLUMNS)}")
             source, title, body, tags = (row[column] for column in COLUMNS)
@@ -46,6 +51,11 @@ def read_notes(path: Path) -> dict[str, Note]:
     if not notes:
         raise ValueError(f"{path} has no rows. A sync with it would delete all notes of the customer")
     return notes
+
+
+def uuid_of(note: Note) -> str:
+    """Derive the uuid of a note from its source. `uuid=Note.source` would use a source that is a uuid as it is."""
+    return generate_uuid5(note.source, "Note")
 
 
 async def stored_digests(client: AsyncTenantClient) -> dict[str, str | None]:
@@ -67,12 +77,12 @@ async def sync(client: AsyncTenantClient, path: Path) -> Changes:
     missing = [source for source in stored if source not in wanted]
 
     if new:
-        imported = await client.batch.import_objects(new, Note, uuid=Note.source)
+        imported = await client.batch.import_objects(new, Note, uuid=uuid_of)
         if imported.failed:
             raise BatchError(imported.failed)
     if changed:
         # Unlike an import, an update keeps the vector if the title and the body stay the same.
-        updated = await client.batch.update_objects(Note, changed, uuid=Note.source)
+        updated = await client.batch.update_objects(Note, changed, uuid=uuid_of)
         if updated.failed:
             raise BatchError(updated.failed)
     if missing:

@@ -169,3 +169,20 @@ def test_a_sync_rejects_a_damaged_file(run_sync, client, rows, problem):
         run_sync("anna", rows)
 
     assert len(notes_of(client, "anna")) == 1200
+
+
+def test_a_sync_rejects_a_row_whose_cells_are_shifted_by_a_comma(tmp_path):
+    path = tmp_path / "notes.csv"
+    path.write_text("source,title,body,tags\na.pdf,Hello, world,The text,open\n")
+
+    with pytest.raises(ValueError, match="more cells than the header"):
+        sync.read_notes(path)
+
+
+def test_a_sync_takes_long_texts_and_sources_that_look_like_uuids(run_sync, client):
+    uuid = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
+    rows = [ROWS[1] | {"source": source} for source in (uuid, uuid.upper(), "a.pdf")]
+    edited = [row | {"body": "x" * 140_000} for row in rows]
+
+    assert [run_sync("cleo", each) for each in (rows, edited, edited)] == [(3, 0, 0), (0, 3, 0), (0, 0, 0)]
+    assert len(notes_of(client, "cleo")) == 3
