@@ -33,7 +33,7 @@ from .async_facade.schema import AsyncSchemaApi
 from .async_facade.search import AsyncSearchApi
 from .async_facade.tokenize import AsyncTokenizeApi
 from .async_facade.users import AsyncUsersApi
-from .computed_body import COMPUTED, BuiltDict, Computed, Either, Or
+from .computed_body import COMPUTED, BuiltDict, Computed, Either, Or, Unpacked
 from .facade.aliases import AliasesApi
 from .facade.authz import AuthzApi
 from .facade.backups import BackupsApi
@@ -601,6 +601,8 @@ class _AliasesApi(AliasesApi):
         self, *, body: Alias | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Alias: ...
     @overload
+    def create(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Alias: ...
+    @overload
     def update(self, alias_name: str, *, body: _AliasesUpdateBodyDict | Either | Or) -> Alias: ...
     @overload
     def update(
@@ -611,6 +613,8 @@ class _AliasesApi(AliasesApi):
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
     ) -> Alias: ...
+    @overload
+    def update(self, alias_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Alias: ...
 
 class _AuthzApi(AuthzApi):
     @overload
@@ -625,6 +629,8 @@ class _AuthzApi(AuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def add_permissions(self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> None: ...
+    @overload
     def assign_role_to_group(self, id: str, *, body: _AssignRoleToGroupBodyDict | Either | Or) -> None: ...
     @overload
     def assign_role_to_group(
@@ -634,6 +640,10 @@ class _AuthzApi(AuthzApi):
         body: AssignRoleToGroupBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def assign_role_to_group(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
     @overload
     def assign_role_to_user(self, id: str, *, body: _AssignRoleToUserBodyDict | Either | Or) -> None: ...
@@ -647,17 +657,25 @@ class _AuthzApi(AuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def assign_role_to_user(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     def create_role(self, *, body: _RoleDict | Either | Or) -> None: ...
     @overload
     def create_role(
         self, *, body: Role | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
     @overload
+    def create_role(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> None: ...
+    @overload
     def has_permission(self, id: str, *, body: _PermissionDict | Either | Or) -> bool: ...
     @overload
     def has_permission(
         self, id: str, *, body: Permission | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> bool: ...
+    @overload
+    def has_permission(self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> bool: ...
     @overload
     def remove_permissions(self, id: str, *, body: _RemovePermissionsBodyDict | Either | Or) -> None: ...
     @overload
@@ -668,6 +686,10 @@ class _AuthzApi(AuthzApi):
         body: RemovePermissionsBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def remove_permissions(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
     @overload
     def revoke_role_from_group(self, id: str, *, body: _RevokeRoleFromGroupBodyDict | Either | Or) -> None: ...
@@ -681,6 +703,10 @@ class _AuthzApi(AuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def revoke_role_from_group(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     def revoke_role_from_user(self, id: str, *, body: _RevokeRoleFromUserBodyDict | Either | Or) -> None: ...
     @overload
     def revoke_role_from_user(
@@ -690,6 +716,10 @@ class _AuthzApi(AuthzApi):
         body: RevokeRoleFromUserBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def revoke_role_from_user(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
 
 class _BackupsApi(BackupsApi):
@@ -705,6 +735,10 @@ class _BackupsApi(BackupsApi):
         __: Computed = COMPUTED,
     ) -> BackupCreateResponse: ...
     @overload
+    def create(
+        self, backend: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> BackupCreateResponse: ...
+    @overload
     def restore(
         self, backend: str, id: str, *, body: _BackupRestoreRequestDict | Either | Or
     ) -> BackupRestoreResponse: ...
@@ -717,6 +751,10 @@ class _BackupsApi(BackupsApi):
         body: BackupRestoreRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> BackupRestoreResponse: ...
+    @overload
+    def restore(
+        self, backend: str, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> BackupRestoreResponse: ...
 
 class _BatchApi(BatchApi):
@@ -734,6 +772,10 @@ class _BatchApi(BatchApi):
         __: Computed = COMPUTED,
     ) -> builtins.list[ObjectsGetResponse]: ...
     @overload
+    def objects_create(
+        self, *, body: Unpacked, consistency_level: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> builtins.list[ObjectsGetResponse]: ...
+    @overload
     def objects_delete(
         self, *, body: _BatchDeleteDict | Either | Or, consistency_level: str | None = None, tenant: str | None = None
     ) -> BatchDeleteResponse: ...
@@ -742,6 +784,16 @@ class _BatchApi(BatchApi):
         self,
         *,
         body: BatchDelete | BuiltDict[Computed],
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> BatchDeleteResponse: ...
+    @overload
+    def objects_delete(
+        self,
+        *,
+        body: Unpacked,
         consistency_level: str | None = None,
         tenant: str | None = None,
         _: Computed = COMPUTED,
@@ -768,6 +820,8 @@ class _ClassificationsApi(ClassificationsApi):
     def post(
         self, *, body: Classification | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Classification: ...
+    @overload
+    def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Classification: ...
 
 class _ExportApi(ExportApi):
     @overload
@@ -780,6 +834,10 @@ class _ExportApi(ExportApi):
         body: ExportCreateRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> ExportCreateResponse: ...
+    @overload
+    def create(
+        self, backend: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ExportCreateResponse: ...
 
 class _GraphqlApi(GraphqlApi):
@@ -799,6 +857,8 @@ class _GraphqlApi(GraphqlApi):
     def post(
         self, *, body: GraphQLQuery | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> GraphQLResponse: ...
+    @overload
+    def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> GraphQLResponse: ...
 
 class _NamespacesApi(NamespacesApi):
     @overload
@@ -815,6 +875,10 @@ class _NamespacesApi(NamespacesApi):
         __: Computed = COMPUTED,
     ) -> Namespace: ...
     @overload
+    def create_namespace(
+        self, namespace_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Namespace: ...
+    @overload
     def update_namespace(self, namespace_id: str, *, body: _NamespaceUpdateRequestDict | Either | Or) -> Namespace: ...
     @overload
     def update_namespace(
@@ -824,6 +888,10 @@ class _NamespacesApi(NamespacesApi):
         body: NamespaceUpdateRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> Namespace: ...
+    @overload
+    def update_namespace(
+        self, namespace_id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Namespace: ...
 
 class _ObjectsApi(ObjectsApi):
@@ -848,6 +916,17 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def class_patch(
+        self,
+        class_name: str,
+        id: str,
+        *,
+        body: Unpacked | None = None,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     def class_put(
         self, class_name: str, id: str, *, body: _ObjectDict | Either | Or, consistency_level: str | None = None
     ) -> Object: ...
@@ -863,6 +942,17 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    def class_put(
+        self,
+        class_name: str,
+        id: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> Object: ...
+    @overload
     def class_references_create(
         self,
         class_name: str,
@@ -887,6 +977,19 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def class_references_create(
+        self,
+        class_name: str,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     def class_references_delete(
         self,
         class_name: str,
@@ -905,6 +1008,19 @@ class _ObjectsApi(ObjectsApi):
         property_name: str,
         *,
         body: SingleRef | BuiltDict[Computed],
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def class_references_delete(
+        self,
+        class_name: str,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
         consistency_level: str | None = None,
         tenant: str | None = None,
         _: Computed = COMPUTED,
@@ -946,6 +1062,10 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    def create(
+        self, *, body: Unpacked, consistency_level: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Object: ...
+    @overload
     def patch(
         self, id: str, *, body: _ObjectDict | Either | Or | None = None, consistency_level: str | None = None
     ) -> None: ...
@@ -955,6 +1075,16 @@ class _ObjectsApi(ObjectsApi):
         id: str,
         *,
         body: Object | BuiltDict[Computed] | None = None,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def patch(
+        self,
+        id: str,
+        *,
+        body: Unpacked | None = None,
         consistency_level: str | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
@@ -975,6 +1105,17 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    def references_create(
+        self,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     def references_delete(
         self, id: str, property_name: str, *, body: _SingleRefDict | Either | Or, tenant: str | None = None
     ) -> None: ...
@@ -985,6 +1126,17 @@ class _ObjectsApi(ObjectsApi):
         property_name: str,
         *,
         body: SingleRef | BuiltDict[Computed],
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def references_delete(
+        self,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
         tenant: str | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
@@ -1017,11 +1169,23 @@ class _ObjectsApi(ObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    def update(
+        self,
+        id: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> Object: ...
+    @overload
     def validate(self, *, body: _ObjectDict | Either | Or) -> None: ...
     @overload
     def validate(
         self, *, body: Object | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
+    @overload
+    def validate(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> None: ...
 
 class _ReplicationApi(ReplicationApi):
     @overload
@@ -1031,6 +1195,10 @@ class _ReplicationApi(ReplicationApi):
     @overload
     def apply_replication_scale_plan(
         self, *, body: ReplicationScalePlan | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationScaleApplyResponse: ...
+    @overload
+    def apply_replication_scale_plan(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ReplicationScaleApplyResponse: ...
     @overload
     def force_delete_replications(
@@ -1045,6 +1213,10 @@ class _ReplicationApi(ReplicationApi):
         __: Computed = COMPUTED,
     ) -> ReplicationReplicateForceDeleteResponse: ...
     @overload
+    def force_delete_replications(
+        self, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationReplicateForceDeleteResponse: ...
+    @overload
     def replicate(
         self, *, body: _ReplicationReplicateReplicaRequestDict | Either | Or
     ) -> ReplicationReplicateReplicaResponse: ...
@@ -1056,6 +1228,10 @@ class _ReplicationApi(ReplicationApi):
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
     ) -> ReplicationReplicateReplicaResponse: ...
+    @overload
+    def replicate(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationReplicateReplicaResponse: ...
 
 class _SchemaApi(SchemaApi):
     @overload
@@ -1064,6 +1240,8 @@ class _SchemaApi(SchemaApi):
     def objects_create(
         self, *, body: Class | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Class: ...
+    @overload
+    def objects_create(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Class: ...
     @overload
     def objects_index_upsert(
         self,
@@ -1087,10 +1265,26 @@ class _SchemaApi(SchemaApi):
         __: Computed = COMPUTED,
     ) -> IndexUpdateResponse: ...
     @overload
+    def objects_index_upsert(
+        self,
+        class_name: str,
+        property_name: str,
+        index_name: str,
+        *,
+        body: Unpacked,
+        tenants: Sequence[str] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> IndexUpdateResponse: ...
+    @overload
     def objects_properties_add(self, class_name: str, *, body: _PropertyDict | Either | Or) -> Property: ...
     @overload
     def objects_properties_add(
         self, class_name: str, *, body: Property | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Property: ...
+    @overload
+    def objects_properties_add(
+        self, class_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Property: ...
     @overload
     def objects_properties_tokenize(
@@ -1107,6 +1301,10 @@ class _SchemaApi(SchemaApi):
         __: Computed = COMPUTED,
     ) -> TokenizeResponse: ...
     @overload
+    def objects_properties_tokenize(
+        self, class_name: str, property_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> TokenizeResponse: ...
+    @overload
     def objects_shards_update(
         self, class_name: str, shard_name: str, *, body: _ShardStatusDict | Either | Or
     ) -> ShardStatus: ...
@@ -1121,10 +1319,18 @@ class _SchemaApi(SchemaApi):
         __: Computed = COMPUTED,
     ) -> ShardStatus: ...
     @overload
+    def objects_shards_update(
+        self, class_name: str, shard_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ShardStatus: ...
+    @overload
     def objects_update(self, class_name: str, *, body: _ClassDict | Either | Or) -> Class: ...
     @overload
     def objects_update(
         self, class_name: str, *, body: Class | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Class: ...
+    @overload
+    def objects_update(
+        self, class_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Class: ...
     @overload
     def tenants_create(self, class_name: str, *, body: Sequence[Tenant | _TenantDict]) -> builtins.list[Tenant]: ...
@@ -1161,6 +1367,10 @@ class _SearchApi(SearchApi):
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
     ) -> SearchResponse: ...
+    @overload
+    def near_text(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
 
 class _TokenizeApi(TokenizeApi):
     @overload
@@ -1169,6 +1379,8 @@ class _TokenizeApi(TokenizeApi):
     def tokenize(
         self, *, body: TokenizeRequest | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> TokenizeResponse: ...
+    @overload
+    def tokenize(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> TokenizeResponse: ...
 
 class _UsersApi(UsersApi):
     @overload
@@ -1183,6 +1395,10 @@ class _UsersApi(UsersApi):
         __: Computed = COMPUTED,
     ) -> UserApiKey: ...
     @overload
+    def create_user(
+        self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserApiKey: ...
+    @overload
     def deactivate_user(self, user_id: str, *, body: _DeactivateUserBodyDict | Either | Or | None = None) -> None: ...
     @overload
     def deactivate_user(
@@ -1192,6 +1408,10 @@ class _UsersApi(UsersApi):
         body: DeactivateUserBody | BuiltDict[Computed] | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def deactivate_user(
+        self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
 
 class RestApi(rest_api.RestApi):
@@ -1234,6 +1454,8 @@ class _AsyncAliasesApi(AsyncAliasesApi):
         self, *, body: Alias | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Alias: ...
     @overload
+    async def create(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Alias: ...
+    @overload
     async def update(self, alias_name: str, *, body: _AliasesUpdateBodyDict | Either | Or) -> Alias: ...
     @overload
     async def update(
@@ -1243,6 +1465,10 @@ class _AsyncAliasesApi(AsyncAliasesApi):
         body: AliasesUpdateBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> Alias: ...
+    @overload
+    async def update(
+        self, alias_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Alias: ...
 
 class _AsyncAuthzApi(AsyncAuthzApi):
@@ -1258,6 +1484,10 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def add_permissions(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     async def assign_role_to_group(self, id: str, *, body: _AssignRoleToGroupBodyDict | Either | Or) -> None: ...
     @overload
     async def assign_role_to_group(
@@ -1267,6 +1497,10 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         body: AssignRoleToGroupBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def assign_role_to_group(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
     @overload
     async def assign_role_to_user(self, id: str, *, body: _AssignRoleToUserBodyDict | Either | Or) -> None: ...
@@ -1280,16 +1514,26 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def assign_role_to_user(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     async def create_role(self, *, body: _RoleDict | Either | Or) -> None: ...
     @overload
     async def create_role(
         self, *, body: Role | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
     @overload
+    async def create_role(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> None: ...
+    @overload
     async def has_permission(self, id: str, *, body: _PermissionDict | Either | Or) -> bool: ...
     @overload
     async def has_permission(
         self, id: str, *, body: Permission | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> bool: ...
+    @overload
+    async def has_permission(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> bool: ...
     @overload
     async def remove_permissions(self, id: str, *, body: _RemovePermissionsBodyDict | Either | Or) -> None: ...
@@ -1303,6 +1547,10 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def remove_permissions(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     async def revoke_role_from_group(self, id: str, *, body: _RevokeRoleFromGroupBodyDict | Either | Or) -> None: ...
     @overload
     async def revoke_role_from_group(
@@ -1314,6 +1562,10 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def revoke_role_from_group(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
+    @overload
     async def revoke_role_from_user(self, id: str, *, body: _RevokeRoleFromUserBodyDict | Either | Or) -> None: ...
     @overload
     async def revoke_role_from_user(
@@ -1323,6 +1575,10 @@ class _AsyncAuthzApi(AsyncAuthzApi):
         body: RevokeRoleFromUserBody | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def revoke_role_from_user(
+        self, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
 
 class _AsyncBackupsApi(AsyncBackupsApi):
@@ -1338,6 +1594,10 @@ class _AsyncBackupsApi(AsyncBackupsApi):
         __: Computed = COMPUTED,
     ) -> BackupCreateResponse: ...
     @overload
+    async def create(
+        self, backend: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> BackupCreateResponse: ...
+    @overload
     async def restore(
         self, backend: str, id: str, *, body: _BackupRestoreRequestDict | Either | Or
     ) -> BackupRestoreResponse: ...
@@ -1350,6 +1610,10 @@ class _AsyncBackupsApi(AsyncBackupsApi):
         body: BackupRestoreRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backend: str, id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> BackupRestoreResponse: ...
 
 class _AsyncBatchApi(AsyncBatchApi):
@@ -1367,6 +1631,10 @@ class _AsyncBatchApi(AsyncBatchApi):
         __: Computed = COMPUTED,
     ) -> builtins.list[ObjectsGetResponse]: ...
     @overload
+    async def objects_create(
+        self, *, body: Unpacked, consistency_level: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> builtins.list[ObjectsGetResponse]: ...
+    @overload
     async def objects_delete(
         self, *, body: _BatchDeleteDict | Either | Or, consistency_level: str | None = None, tenant: str | None = None
     ) -> BatchDeleteResponse: ...
@@ -1375,6 +1643,16 @@ class _AsyncBatchApi(AsyncBatchApi):
         self,
         *,
         body: BatchDelete | BuiltDict[Computed],
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> BatchDeleteResponse: ...
+    @overload
+    async def objects_delete(
+        self,
+        *,
+        body: Unpacked,
         consistency_level: str | None = None,
         tenant: str | None = None,
         _: Computed = COMPUTED,
@@ -1401,6 +1679,8 @@ class _AsyncClassificationsApi(AsyncClassificationsApi):
     async def post(
         self, *, body: Classification | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Classification: ...
+    @overload
+    async def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Classification: ...
 
 class _AsyncExportApi(AsyncExportApi):
     @overload
@@ -1413,6 +1693,10 @@ class _AsyncExportApi(AsyncExportApi):
         body: ExportCreateRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> ExportCreateResponse: ...
+    @overload
+    async def create(
+        self, backend: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ExportCreateResponse: ...
 
 class _AsyncGraphqlApi(AsyncGraphqlApi):
@@ -1432,6 +1716,8 @@ class _AsyncGraphqlApi(AsyncGraphqlApi):
     async def post(
         self, *, body: GraphQLQuery | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> GraphQLResponse: ...
+    @overload
+    async def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> GraphQLResponse: ...
 
 class _AsyncNamespacesApi(AsyncNamespacesApi):
     @overload
@@ -1448,6 +1734,10 @@ class _AsyncNamespacesApi(AsyncNamespacesApi):
         __: Computed = COMPUTED,
     ) -> Namespace: ...
     @overload
+    async def create_namespace(
+        self, namespace_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Namespace: ...
+    @overload
     async def update_namespace(
         self, namespace_id: str, *, body: _NamespaceUpdateRequestDict | Either | Or
     ) -> Namespace: ...
@@ -1459,6 +1749,10 @@ class _AsyncNamespacesApi(AsyncNamespacesApi):
         body: NamespaceUpdateRequest | BuiltDict[Computed],
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> Namespace: ...
+    @overload
+    async def update_namespace(
+        self, namespace_id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Namespace: ...
 
 class _AsyncObjectsApi(AsyncObjectsApi):
@@ -1483,6 +1777,17 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def class_patch(
+        self,
+        class_name: str,
+        id: str,
+        *,
+        body: Unpacked | None = None,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     async def class_put(
         self, class_name: str, id: str, *, body: _ObjectDict | Either | Or, consistency_level: str | None = None
     ) -> Object: ...
@@ -1498,6 +1803,17 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    async def class_put(
+        self,
+        class_name: str,
+        id: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> Object: ...
+    @overload
     async def class_references_create(
         self,
         class_name: str,
@@ -1522,6 +1838,19 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def class_references_create(
+        self,
+        class_name: str,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     async def class_references_delete(
         self,
         class_name: str,
@@ -1540,6 +1869,19 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         property_name: str,
         *,
         body: SingleRef | BuiltDict[Computed],
+        consistency_level: str | None = None,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def class_references_delete(
+        self,
+        class_name: str,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
         consistency_level: str | None = None,
         tenant: str | None = None,
         _: Computed = COMPUTED,
@@ -1581,6 +1923,10 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    async def create(
+        self, *, body: Unpacked, consistency_level: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Object: ...
+    @overload
     async def patch(
         self, id: str, *, body: _ObjectDict | Either | Or | None = None, consistency_level: str | None = None
     ) -> None: ...
@@ -1590,6 +1936,16 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         id: str,
         *,
         body: Object | BuiltDict[Computed] | None = None,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def patch(
+        self,
+        id: str,
+        *,
+        body: Unpacked | None = None,
         consistency_level: str | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
@@ -1610,6 +1966,17 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> None: ...
     @overload
+    async def references_create(
+        self,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
     async def references_delete(
         self, id: str, property_name: str, *, body: _SingleRefDict | Either | Or, tenant: str | None = None
     ) -> None: ...
@@ -1620,6 +1987,17 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         property_name: str,
         *,
         body: SingleRef | BuiltDict[Computed],
+        tenant: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def references_delete(
+        self,
+        id: str,
+        property_name: str,
+        *,
+        body: Unpacked,
         tenant: str | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
@@ -1654,11 +2032,23 @@ class _AsyncObjectsApi(AsyncObjectsApi):
         __: Computed = COMPUTED,
     ) -> Object: ...
     @overload
+    async def update(
+        self,
+        id: str,
+        *,
+        body: Unpacked,
+        consistency_level: str | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> Object: ...
+    @overload
     async def validate(self, *, body: _ObjectDict | Either | Or) -> None: ...
     @overload
     async def validate(
         self, *, body: Object | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
+    @overload
+    async def validate(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> None: ...
 
 class _AsyncReplicationApi(AsyncReplicationApi):
     @overload
@@ -1668,6 +2058,10 @@ class _AsyncReplicationApi(AsyncReplicationApi):
     @overload
     async def apply_replication_scale_plan(
         self, *, body: ReplicationScalePlan | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationScaleApplyResponse: ...
+    @overload
+    async def apply_replication_scale_plan(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ReplicationScaleApplyResponse: ...
     @overload
     async def force_delete_replications(
@@ -1682,6 +2076,10 @@ class _AsyncReplicationApi(AsyncReplicationApi):
         __: Computed = COMPUTED,
     ) -> ReplicationReplicateForceDeleteResponse: ...
     @overload
+    async def force_delete_replications(
+        self, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationReplicateForceDeleteResponse: ...
+    @overload
     async def replicate(
         self, *, body: _ReplicationReplicateReplicaRequestDict | Either | Or
     ) -> ReplicationReplicateReplicaResponse: ...
@@ -1693,6 +2091,10 @@ class _AsyncReplicationApi(AsyncReplicationApi):
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
     ) -> ReplicationReplicateReplicaResponse: ...
+    @overload
+    async def replicate(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationReplicateReplicaResponse: ...
 
 class _AsyncSchemaApi(AsyncSchemaApi):
     @overload
@@ -1701,6 +2103,8 @@ class _AsyncSchemaApi(AsyncSchemaApi):
     async def objects_create(
         self, *, body: Class | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Class: ...
+    @overload
+    async def objects_create(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Class: ...
     @overload
     async def objects_index_upsert(
         self,
@@ -1724,10 +2128,26 @@ class _AsyncSchemaApi(AsyncSchemaApi):
         __: Computed = COMPUTED,
     ) -> IndexUpdateResponse: ...
     @overload
+    async def objects_index_upsert(
+        self,
+        class_name: str,
+        property_name: str,
+        index_name: str,
+        *,
+        body: Unpacked,
+        tenants: Sequence[str] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> IndexUpdateResponse: ...
+    @overload
     async def objects_properties_add(self, class_name: str, *, body: _PropertyDict | Either | Or) -> Property: ...
     @overload
     async def objects_properties_add(
         self, class_name: str, *, body: Property | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Property: ...
+    @overload
+    async def objects_properties_add(
+        self, class_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Property: ...
     @overload
     async def objects_properties_tokenize(
@@ -1744,6 +2164,10 @@ class _AsyncSchemaApi(AsyncSchemaApi):
         __: Computed = COMPUTED,
     ) -> TokenizeResponse: ...
     @overload
+    async def objects_properties_tokenize(
+        self, class_name: str, property_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> TokenizeResponse: ...
+    @overload
     async def objects_shards_update(
         self, class_name: str, shard_name: str, *, body: _ShardStatusDict | Either | Or
     ) -> ShardStatus: ...
@@ -1758,10 +2182,18 @@ class _AsyncSchemaApi(AsyncSchemaApi):
         __: Computed = COMPUTED,
     ) -> ShardStatus: ...
     @overload
+    async def objects_shards_update(
+        self, class_name: str, shard_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ShardStatus: ...
+    @overload
     async def objects_update(self, class_name: str, *, body: _ClassDict | Either | Or) -> Class: ...
     @overload
     async def objects_update(
         self, class_name: str, *, body: Class | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> Class: ...
+    @overload
+    async def objects_update(
+        self, class_name: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> Class: ...
     @overload
     async def tenants_create(
@@ -1802,6 +2234,10 @@ class _AsyncSearchApi(AsyncSearchApi):
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
     ) -> SearchResponse: ...
+    @overload
+    async def near_text(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
 
 class _AsyncTokenizeApi(AsyncTokenizeApi):
     @overload
@@ -1809,6 +2245,10 @@ class _AsyncTokenizeApi(AsyncTokenizeApi):
     @overload
     async def tokenize(
         self, *, body: TokenizeRequest | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> TokenizeResponse: ...
+    @overload
+    async def tokenize(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> TokenizeResponse: ...
 
 class _AsyncUsersApi(AsyncUsersApi):
@@ -1826,6 +2266,10 @@ class _AsyncUsersApi(AsyncUsersApi):
         __: Computed = COMPUTED,
     ) -> UserApiKey: ...
     @overload
+    async def create_user(
+        self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserApiKey: ...
+    @overload
     async def deactivate_user(
         self, user_id: str, *, body: _DeactivateUserBodyDict | Either | Or | None = None
     ) -> None: ...
@@ -1837,6 +2281,10 @@ class _AsyncUsersApi(AsyncUsersApi):
         body: DeactivateUserBody | BuiltDict[Computed] | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def deactivate_user(
+        self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
 
 class AsyncRestApi(async_rest_api.AsyncRestApi):

@@ -28,9 +28,13 @@ if MYPY:
         def keys(self) -> Iterable[str]: ...
 
     BuiltDict: TypeAlias = _Dict[_T, BuiltDict[_T]]
+
+    # `{"id": "a", **more}` and a comprehension fit this bound if their values have the type `Any`.
+    Unpacked = TypeVar("Unpacked", bound=Mapping[str, Never])
 else:
     class _NoStr: ...
 
     Computed = TypeVar("Computed", ComputedKey, LiteralString | _NoStr, str)
     COMPUTED: str
     BuiltDict: TypeAlias = Mapping[_T, object]
+    Unpacked = TypeVar("Unpacked", bound=_NoStr)

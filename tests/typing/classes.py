@@ -76,7 +76,7 @@ def objects_have_python_values(article: Article, author: Author) -> None:
     assert_type(Article(uuid=article.uuid, title="Tides").uuid, UUID)
     assert_type(Article.uuid == article.uuid, Condition[Article])
     assert_type(article.additional.id, UUID | None)
-    assert_type(article.additional.distance, float | None)
+    assert_type(article.additional.distance, float | Any)
     assert_type(article.additional.creation_time, datetime | None)
     assert_type(article.additional.vectors, Mapping[Literal["body_vector", "title_vector"], Sequence[float]])
     assert_type(author.to_dict(), dict[str, Any])

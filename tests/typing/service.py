@@ -22,10 +22,17 @@ MARKED = "strict_results.py"
 
 NEED_STRICT = set(list(WRONG)[:21])
 """The first 17 mistakes read what was not selected, and the next 4 compare words."""
-MISSED = {"loose": NEED_STRICT, "strict": set[str]()}
-MISSED_BY_MYPY = {"property of a dict sort"}
+LOOK_LIKE_RIGHT_CODE = {
+    "additional field",
+    "property of a keyword search",
+    "property of a hybrid search",
+    "property of a dict filter",
+}
+"""No type distinguishes these from GraphQL text in a list, a boost such as "subject^1.5", or a nested path."""
+MISSED = {"loose": NEED_STRICT | LOOK_LIKE_RIGHT_CODE, "strict": set[str]()}
+MISSED_BY_MYPY = {"loose": {"property of a dict sort", "property of a facet"}, "strict": {"property of a dict sort"}}
 REFUSED = {
-    "loose": {"formatted score", "threshold on a distance"},
+    "loose": set[str](),
     "strict": {"selection that grows", "clause as a statement"},
 }
 CAUSES = {"unselected property": "Ticket.body", "equality of a file name": "UseHasWordsOrFieldTokenization"}

@@ -31,7 +31,7 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
-MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "rest_bodies.py")
+MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "lenient.py", "rest_bodies.py")
 """Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
 SCREEN = 24 * 80
 FIRST_LINE = START.count("\n") + 1
@@ -137,7 +137,8 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(run: Run) -> 
     print(f"{checker} reports a mistake in at most {max(lengths.values())} characters")
     assert max(lengths.values()) < SCREEN
     types = {RESULTS[item.line - FIRST_LINE]: item.text for item in messages if item.file == "results.py"}
-    untyped = [result for result, text in types.items() if re.search(r"\b(Any|Unknown)\b", text)]
+    # A score is `float | Any`, which is checked as a float.
+    untyped = [result for result, text in types.items() if re.search(r"(?<!float \| )\b(Any|Unknown)\b", text)]
     print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
     assert len(types) == len(RESULTS)
     assert len(untyped) <= 3
@@ -152,7 +153,7 @@ def test_the_mistakes_of_a_service_are_found_and_only_the_listed_pieces_refused(
     for mode in "loose", "strict":
         missed = service.WRONG.keys() - flagged[f"{mode}_wrong.py"]
         print(f"{checker}, {mode}: of {len(service.WRONG)} mistakes, {len(missed)} are missed: {sorted(missed)}")
-        assert missed == service.MISSED[mode] | (service.MISSED_BY_MYPY if checker == "mypy" else set[str]())
+        assert missed == service.MISSED[mode] | (service.MISSED_BY_MYPY[mode] if checker == "mypy" else set[str]())
         assert flagged[f"{mode}_right.py"] == service.REFUSED[mode]
         assert flagged[f"{mode}_corrected.py"] == set()
     lines = folder.joinpath(service.MARKED).read_text().splitlines()

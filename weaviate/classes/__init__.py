@@ -11,7 +11,7 @@ from weaviate.version import V4_NAME
 if TYPE_CHECKING:
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
     from weaviate.classes import strict as strict
-    from weaviate.classes.additional import Additional, MultiVectorAdditional
+    from weaviate.classes.additional import Additional, LenientAdditional, MultiVectorAdditional
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
     from weaviate.classes.property_paths import R, Selectable, Step
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
@@ -57,6 +57,7 @@ __all__ = [
     "GeoCoordinates",
     "Int",
     "IntList",
+    "LenientAdditional",
     "Model",
     "MultiVectorAdditional",
     "Nested",
@@ -98,7 +99,7 @@ __all__ = [
 if not TYPE_CHECKING:  # type checkers would accept any name
     _getattr, __dir__ = lazy_names(
         __name__,
-        additional=["Additional", "MultiVectorAdditional"],
+        additional=["Additional", "LenientAdditional", "MultiVectorAdditional"],
         property=["GeoCoordinates", "PhoneNumber"],
         property_paths=["R", "Selectable", "Step"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],

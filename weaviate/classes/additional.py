@@ -70,6 +70,24 @@ class MultiVectorAdditional(Additional[V], Generic[V, Multi]):
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
 
 
+class LenientAdditional(MultiVectorAdditional[V, Multi]):
+    """The attribute `additional` in a module without `--strict`, in version 0.6.0 and later.
+
+    Type checkers don't know what a query selected, so they accept a score, distance or certainty as a `float` without
+    a test for None.
+    """
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[M], /) -> AdditionalExpression[M, V]: ...
+        @overload
+        def __get__(self, instance: Path[R], owner: object, /) -> AdditionalExpression[R, V]: ...
+        @overload
+        def __get__(self, instance: M, owner: object, /) -> _LenientValues[M, V, Multi]: ...
+        def __get__(self, instance: Any, owner: object, /) -> Any: ...
+
+
 class _SelectableField(Generic[T]):
     """An attribute of `AdditionalExpression` that can only be selected."""
 
@@ -265,6 +283,16 @@ if TYPE_CHECKING:
     class _MultiVectorValues(AdditionalValues[M, V], Generic[M, V, Multi]):
         @property
         def vectors(self) -> _Vectors[V, Multi]: ...
+
+    class _FloatOrAny(_Value[float]):
+        """With `Any` in place of None, type checkers still report an operation that a float does not have."""
+
+        def __get__(self, instance: AdditionalValues[Any, Any], owner: object) -> float | Any: ...
+
+    class _LenientValues(_MultiVectorValues[M, V, Multi]):
+        distance = _FloatOrAny("distance", float)
+        certainty = _FloatOrAny("certainty", float)
+        score = _FloatOrAny("score", float)
 
 
 class Group(Generic[M]):

@@ -23,14 +23,22 @@ from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checks
 from weaviate.classes import selected_queries as selected
 from weaviate.classes.checks import MypyQuery, Query
-from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNamesOr, Computed
+from weaviate.classes.computed import (
+    COMPUTED,
+    BuiltDict,
+    BuiltNamesOr,
+    Computed,
+    NoTypo,
+    Unpacked,
+    Variable,
+)
 from weaviate.classes.queries import TypedAggregate, TypedGet
 from weaviate.classes.record import Model
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.builder import ClassQuery
 from weaviate.gql.get import AdditionalProperties, GetQuery, HybridFusion
 from weaviate.gql.searches import HybridOptions, Media, SearchOptions
-from weaviate.types import UUID, AnyDict, Vector
+from weaviate.types import UUID, AnyDict, SequenceNotStr, Vector
 
 _Answer = TypeVar("_Answer")
 _VectorName = TypeVar("_VectorName", bound=str)
@@ -65,6 +73,12 @@ _Text = TypeVar("_Text", bound=str)
 _State = TypeVar("_State")
 _Checks = TypeVar("_Checks")
 
+_Same = TypeVar("_Same")
+"""`Never`, except where `clauses_by_name.pyi` gives mypy the type of `self` through it."""
+
+_String = TypeVar("_String")
+_MypyLenient: TypeAlias = MypyQuery[_Self, checks.LenientClass, object]
+
 _Fields: TypeAlias = (
     AdditionalProperties | Mapping[_Object, Sequence[str]] | tuple[Mapping[_Object, Sequence[str]], AnyDict]
 )
@@ -92,59 +106,88 @@ if MYPY:
 else:
     Rough: TypeAlias = Never
 
-class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, _Condition, _Neighbor]):
+class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, _Condition, _Neighbor, _Same]):
+    def __same__(self) -> Self: ...
     @overload
     def with_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
     @overload
-    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition) -> _Self: ...
+    def with_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition
+    ) -> _Self | _Same: ...
     @overload
-    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None) -> _Self: ...
+    def with_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None
+    ) -> _Self | _Same: ...
     @overload
     def with_where(
         self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_where(
         self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
         content: BuiltDict[Computed] | None,
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_where(
         self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: dicts.ComputedOperator[Computed],
+        content: dicts.FilterWithOperator[Computed, _String],
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
-    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self: ...
+    def with_where(
+        self: Query[_Self, checks.LenientClass, object],
+        content: dicts.OperandsWithOperator[Computed, _String],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self | _Same: ...
+    @overload
+    def with_where(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
     @overload
     def and_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
     @overload
-    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition) -> _Self: ...
+    def and_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition
+    ) -> _Self | _Same: ...
     @overload
-    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None) -> _Self: ...
+    def and_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None
+    ) -> _Self | _Same: ...
     @overload
     def and_where(
         self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def and_where(
         self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
         content: BuiltDict[Computed] | None,
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def and_where(
         self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: dicts.ComputedOperator[Computed],
+        content: dicts.FilterWithOperator[Computed, _String],
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
-    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self: ...
+    def and_where(
+        self: Query[_Self, checks.LenientClass, object],
+        content: dicts.OperandsWithOperator[Computed, _String],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self | _Same: ...
+    @overload
+    def and_where(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
     @overload
     def with_near_vector(
         self: checks.PyrightQuery[_Lenient],
@@ -162,13 +205,13 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         self: MypyQuery[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
         content: _Dict | Either | Or,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_vector(
         self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
         content: Vector,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_vector(
         self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
@@ -176,13 +219,19 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_vector(
         self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
         content: _Dict,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]],
+        content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
     @overload
     def with_near_text(
         self: checks.PyrightQuery[_Lenient],
@@ -202,13 +251,13 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         self: MypyQuery[_Self, object, checks.TakesNearText[_Dict, _Vector]],
         content: _Dict | Either | Or,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_text(
         self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
         content: Sequence[str],
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_text(
         self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
@@ -216,13 +265,19 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_text(
         self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
         content: _Dict,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]],
+        content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
     @overload
     def with_near_object(
         self: checks.PyrightQuery[_Lenient],
@@ -242,13 +297,13 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         self: MypyQuery[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
         content: _Dict | Either | Or,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_object(
         self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
         content: UUID | _Neighbor,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_object(
         self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
@@ -256,13 +311,19 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_object(
         self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
         content: _Dict,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]],
+        content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
     @overload
     def with_near_image(
         self: checks.PyrightQuery[_Lenient],
@@ -282,14 +343,14 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         content: _Dict | Either | Or,
         encode: bool = True,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_image(
         self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
         content: Media,
         encode: bool = True,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_image(
         self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
@@ -298,19 +359,26 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_near_image(
         self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
         content: _Dict,
         encode: bool = True,
         **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]],
+        content: Unpacked,
+        encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
 
 class GetClauses(
-    _Searches[_Answer, _VectorName, _Condition, _Neighbor],
+    _Searches[_Answer, _VectorName, _Condition, _Neighbor, _Same],
     GetQuery[_Answer, _VectorName],
-    Generic[_Answer, _VectorName, _Other, _Condition, _Neighbor, _Searched, _Filterable, _Ordering, _Additional],
+    Generic[_Answer, _VectorName, _Other, _Condition, _Neighbor, _Searched, _Filterable, _Ordering, _Additional, _Same],
 ):
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
@@ -324,25 +392,33 @@ class GetClauses(
     def with_sort(
         self: Query[_Self, checks.TakesSort[_Sort], object],
         content: Sequence[_Sort | _Ordering | dicts.ComputedSort | dicts.Untyped] | _Ordering | dicts.ComputedSort,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
-    def with_sort(self: MypyQuery[_Self, checks.TakesSort[_Sort], object], content: _Sort | Either | Or) -> _Self: ...
+    def with_sort(
+        self: MypyQuery[_Self, checks.TakesSort[_Sort], object], content: _Sort | Either | Or
+    ) -> _Self | _Same: ...
     @overload
     def with_sort(
         self: Query[_Self, checks.TakesSort[_Sort], object],
         content: BuiltDict[Computed] | Sequence[BuiltDict[Computed] | _Ordering],
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_sort(
         self: Query[_Self, checks.TakesSort[_Sort], object],
-        content: dicts.ComputedOrder[Computed],
+        content: dicts.SortWithOrder[Computed, _String],
         *,
         _: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
-    def with_sort(self: Query[_Self, checks.TakesSort[_Sort], object], content: _Sort) -> _Self: ...
+    def with_sort(self: Query[_Self, checks.TakesSort[_Sort], object], content: _Sort) -> _Self | _Same: ...
+    @overload
+    def with_sort(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: _MypyLenient[_Self], content: Sequence[_Ordering | dicts.AnySort | dicts.ComputedOrder[str]]
+    ) -> _Self | _Same: ...
     @overload
     def with_additional(
         self: selected.SelectedGet[_Class, _Vector, _Row, _Text, _State, _Checks],
@@ -354,23 +430,23 @@ class GetClauses(
         properties: selected.Additions[selected.Tag, _Row, selected.Result],
     ) -> selected.AsyncSelectedGet[_Class, _Vector, selected.Result, _Text, _State, _Checks]: ...
     @overload
-    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self: ...
+    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self | _Same: ...
     @overload
     def with_additional(self: _Lenient, properties: Any) -> _Lenient: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: _Name | _Additional | list[_Name | _Additional] | _Fields[_Object],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: Computed,
+        properties: Computed | Variable[_String],
         *,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
@@ -379,7 +455,7 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
@@ -388,7 +464,21 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: dicts.ByChecker[NoTypo, Variable[NoTypo]],
+        *,
+        _: NoTypo = COMPUTED,
+        __: NoTypo = COMPUTED,
+        ___: NoTypo = COMPUTED,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: SequenceNotStr[str | _Additional] | _Fields[str],
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: _Lenient,
@@ -404,7 +494,7 @@ class GetClauses(
         properties: Sequence[_Keywords | _Searched] | None = None,
         *,
         search_operator: _Operator | None = None,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
@@ -415,7 +505,7 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
@@ -426,7 +516,18 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.LenientClass, object],
+        query: str,
+        properties: Sequence[str | _Searched] | None = None,
+        *,
+        search_operator: dicts.SearchWithOperator[Computed, _String],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: _Lenient,
@@ -455,7 +556,7 @@ class GetClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -464,12 +565,12 @@ class GetClauses(
         properties: Sequence[_Keywords | _Searched] | None = None,
         fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -489,12 +590,12 @@ class GetClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -514,17 +615,35 @@ class GetClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: Query[_Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[str | _Searched] | None = None,
+        fusion_type: HybridFusion | _Fusion | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self | _Same: ...
     @overload
     def with_ask(self: _Lenient, content: graphql.Ask | AnyDict) -> _Lenient: ...
     @overload
-    def with_ask(self: MypyQuery[_Self, object, checks.TakesAsk[_Dict]], content: _Dict | Either | Or) -> _Self: ...
+    def with_ask(
+        self: MypyQuery[_Self, object, checks.TakesAsk[_Dict]], content: _Dict | Either | Or
+    ) -> _Self | _Same: ...
     @overload
     def with_ask(
         self: Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *, _: Computed = COMPUTED
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
-    def with_ask(self: Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self: ...
+    def with_ask(self: Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self | _Same: ...
+    @overload
+    def with_ask(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | _Other | Rough) -> Self: ...
     @overload
@@ -534,7 +653,7 @@ class GetClauses(
     @overload
     def with_rerank(
         self: checks.SelectedReranks[_Self], property: str | _Filterable, query: str | None = None
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_rerank(self: _Lenient, property: str | _Filterable, query: str | None = None) -> _Lenient: ...
     @overload
@@ -542,17 +661,17 @@ class GetClauses(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object],
         property: _Name | _Filterable | Rough,
         query: str | None = None,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object],
-        property: Computed,
+        property: Computed | Variable[_String],
         query: str | None = None,
         *,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_group_by(
         self: _Lenient, properties: Sequence[str | _Filterable], groups: int, objects_per_group: int
@@ -563,7 +682,7 @@ class GetClauses(
         properties: Sequence[_Name | _Filterable],
         groups: int,
         objects_per_group: int,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_group_by(
         self: Query[_Self, checks.TakesProperty[_Name], object],
@@ -574,7 +693,7 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_generate(
         self: checks.SelectedGenerates[_Self],
@@ -585,7 +704,7 @@ class GetClauses(
         provider: dicts.Provider | str | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_generate(
         self: _Lenient,
@@ -621,7 +740,7 @@ class GetClauses(
         provider: _Provider | Rough | None = None,
         model: str | None = None,
         options: _Dict | None = None,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -635,7 +754,7 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -649,7 +768,18 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_generate(
+        self: checks.MypyGenerates[_Self, checks.LenientProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | _Filterable] | None = None,
+        *,
+        provider: _Provider | Computed | None = None,
+        model: str | None = None,
+        options: Unpacked,
+    ) -> _Self | _Same: ...
     @overload
     def with_argument(self: _Lenient, name: str, value: Any) -> _Lenient: ...
     @overload
@@ -657,29 +787,29 @@ class GetClauses(
         self: Query[_Self, object, checks.TakesGetArgument[_Name]],
         name: _Name | Literal["boost", "mmr"] | Rough,
         value: Any,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_argument(
         self: Query[_Self, object, checks.TakesGetArgument[_Name]],
-        name: Computed,
+        name: Computed | Variable[_String],
         value: Any,
         *,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
 
 class AggregateClauses(
-    _Searches[_Answer, _VectorName, _Condition, _Neighbor],
+    _Searches[_Answer, _VectorName, _Condition, _Neighbor, _Same],
     AggregateQuery[_Answer, _VectorName],
-    Generic[_Answer, _VectorName, _Condition, _Neighbor, _Searched],
+    Generic[_Answer, _VectorName, _Condition, _Neighbor, _Searched, _Same],
 ):
     @overload
     def with_group_by_filter(self: _Lenient, properties: Sequence[str | _Searched]) -> _Lenient: ...
     @overload
     def with_group_by_filter(
         self: Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | _Searched]
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_group_by_filter(
         self: Query[_Self, checks.TakesProperty[_Name], object],
@@ -688,7 +818,7 @@ class AggregateClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: _Lenient,
@@ -704,7 +834,7 @@ class AggregateClauses(
         properties: Sequence[_Keywords | _Searched] | None = None,
         *,
         search_operator: _Operator | None = None,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
@@ -715,7 +845,7 @@ class AggregateClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_bm25(
         self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
@@ -726,7 +856,18 @@ class AggregateClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.LenientClass, object],
+        query: str,
+        properties: Sequence[str | _Searched] | None = None,
+        *,
+        search_operator: dicts.SearchWithOperator[Computed, _String],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: _Lenient,
@@ -742,7 +883,7 @@ class AggregateClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -752,12 +893,12 @@ class AggregateClauses(
         *,
         fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -777,12 +918,12 @@ class AggregateClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesKeywords[_Keywords],
+            checks.TakesHybridKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -802,20 +943,34 @@ class AggregateClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: Query[_Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[str | _Searched] | None = None,
+        *,
+        fusion_type: HybridFusion | _Fusion | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self | _Same: ...
     @overload
     def with_argument(self: _Lenient, name: str, value: Any) -> _Lenient: ...
     @overload
     def with_argument(
         self: Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...
     @overload
     def with_argument(
         self: Query[_Self, object, checks.TakesAggregateArgument[_Name]],
-        name: Computed,
+        name: Computed | Variable[_String],
         value: Any,
         *,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self: ...
+    ) -> _Self | _Same: ...

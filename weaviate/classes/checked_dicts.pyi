@@ -11,6 +11,7 @@ The dicts that the server describes are in `weaviate_graphql.arguments`.
 from collections.abc import Mapping, Sequence
 from typing import Any, Generic, Literal, Never, NotRequired, TypeAlias, TypedDict, TypeVar, overload
 
+from typing_extensions import TypeAliasType
 from weaviate_graphql import arguments
 from weaviate_graphql import types as graphql
 
@@ -45,16 +46,18 @@ from weaviate_graphql.arguments import TextMetrics as TextMetrics
 from weaviate_rest import results, settings
 
 from weaviate import responses
-from weaviate.classes.computed import COMPUTED, BuiltPath, Computed, FilterVariable, ListVariable
+from weaviate.classes.computed import COMPUTED, BuiltPath, Computed, FilterVariable, ListVariable, Variable
 from weaviate.classes.computed import Untyped as Untyped
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql.get import LinkTo
 from weaviate.types import Vector
 
 _T = TypeVar("_T")
+_ForMypy = TypeVar("_ForMypy")
 _Name = TypeVar("_Name", bound=str)
 _Root = TypeVar("_Root", bound=str)
 _Targets = TypeVar("_Targets")
+_String = TypeVar("_String")
 _Search = TypeVar("_Search")
 _Operator = TypeVar("_Operator")
 
@@ -84,6 +87,12 @@ StoredSchema: TypeAlias = results.SchemaKeys
 
 MYPY = False  # mypy takes this name for True
 
+# `ByChecker[A, B]` is `A` in pyright and `B` in mypy.
+if MYPY:
+    ByChecker = TypeAliasType("ByChecker", _ForMypy, type_params=(_T, _ForMypy))
+else:
+    ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _ForMypy))
+
 if MYPY:  # it names a wrong path only if the keys fit a single TypedDict
     ComputedFilter: TypeAlias = Never
 else:
@@ -104,6 +113,33 @@ class ComputedOperator(arguments.Values, Generic[_T]):
     path: Sequence[str]
     operator: _T
 
+# These take a computed operator or order. `_T` is `Computed` and serves pyright. `_String` is a free variable for mypy,
+# which solves it with a literal only if `Variable` is in the body of the TypedDict.
+if MYPY:
+    class _WithOperator(TypedDict, Generic[_T, _String]):
+        operator: Variable[_String]
+
+    class _WithOrder(TypedDict, Generic[_T, _String]):
+        order: Variable[_String]
+
+else:
+    class _WithOperator(TypedDict, Generic[_T, _String]):
+        operator: _T
+
+    class _WithOrder(TypedDict, Generic[_T, _String]):
+        order: _T
+
+class FilterWithOperator(arguments.Values, _WithOperator[_T, _String]):
+    path: Sequence[str]
+
+class OperandsWithOperator(_WithOperator[_T, _String]):
+    operands: Sequence[Mapping[str, object]]
+
+class AnyOperands(arguments.Operands):
+    """Unchecked operands. No type accepts a computed operator in an operand and also rejects a misspelled one."""
+
+    operands: Sequence[Mapping[str, object]]
+
 _Unfit = TypedDict("_Unfit", {"(an operator and a value that fit the path)": Never})
 
 class Unfit(_Unfit):
@@ -123,6 +159,12 @@ class ComputedSort(TypedDict):
 class ComputedOrder(TypedDict, Generic[_T]):
     path: Sequence[str]
     order: _T
+
+class SortWithOrder(_WithOrder[_T, _String]):
+    path: Sequence[str]
+
+class SearchWithOperator(_WithOperator[_T, _String]):
+    minimumOrTokensMatch: NotRequired[int]
 
 class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], total=False):
     target: _Name | Sequence[_Name] | None

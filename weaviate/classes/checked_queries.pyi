@@ -20,7 +20,10 @@ from weaviate.classes.checked_clauses import Or as Or
 from weaviate.classes.checked_clauses import Rough as Rough
 from weaviate.classes.checks import AdditionalOf
 from weaviate.classes.checks import Checks as Checks
+from weaviate.classes.checks import LenientClassNames as LenientClassNames
+from weaviate.classes.checks import LenientNames as LenientNames
 from weaviate.classes.checks import Names as Names
+from weaviate.classes.clauses_by_name import AggregateClausesByName, GetClausesByName
 from weaviate.classes.computed import Unchecked
 from weaviate.classes.expressions import Condition, Filterable, Ordering, Sized
 from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
@@ -107,27 +110,24 @@ else:
 
     class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
 
-_GetClauses: TypeAlias = GetClauses[JsonObject, str, Never, Never, Never, Never, Never, Never, Never]
-_AggregateClauses: TypeAlias = AggregateClauses[JsonObject, str, Never, Never, Never]
-
-class GetByName(_GetClauses, GetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
+class GetByName(GetClausesByName, GetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
     def with_tenant(self, tenant: str) -> GetByName[Ready, _Name, _Row, _Checks_co]: ...
     def with_alias(self, alias: str) -> GetByName[_State_co, Any, _Row, _Checks_co]: ...
     def do(self: GetByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
-class AggregateByName(_AggregateClauses, AggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
+class AggregateByName(AggregateClausesByName, AggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
     def with_tenant(self, tenant: str) -> AggregateByName[Ready, _Name, _Row, _Checks_co]: ...
     def do(self: AggregateByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
 
-class AsyncGetByName(_GetClauses, AsyncGetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
+class AsyncGetByName(GetClausesByName, AsyncGetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
     def with_tenant(self, tenant: str) -> AsyncGetByName[Ready, _Name, _Row, _Checks_co]: ...
     def with_alias(self, alias: str) -> AsyncGetByName[_State_co, Any, _Row, _Checks_co]: ...
     async def do(self: AsyncGetByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
-class AsyncAggregateByName(_AggregateClauses, AsyncAggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
+class AsyncAggregateByName(AggregateClausesByName, AsyncAggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
     def with_tenant(self, tenant: str) -> AsyncAggregateByName[Ready, _Name, _Row, _Checks_co]: ...
     async def do(
@@ -166,12 +166,13 @@ class TypedClauses(
         Filterable[_Class],
         Ordering[_Class] | dicts.AnySort,
         AdditionalOf[_Class],
+        Never,
     ],
     TypedGetQuery[_Class, _Vector, _Row, _Other],
     Generic[_Class, _Vector, _Row, _Other],
 ): ...
 class TypedAggregateClauses(
-    AggregateClauses[list[Aggregated[_Class]], _Vector, Condition[_Class], Model | Ref[Any], Filterable[_Class]],
+    AggregateClauses[list[Aggregated[_Class]], _Vector, Condition[_Class], Model | Ref[Any], Filterable[_Class], Never],
     TypedAggregateQuery[_Class, _Vector],
     Generic[_Class, _Vector],
 ): ...

@@ -5,8 +5,9 @@ generated package, the installed one or that of `--api`.
 """
 
 # The variables of `Checks` are in no member, and `Takes...` only finds out types.
-# mypy: disable-error-code="misc"
+# mypy: disable-error-code="assignment, misc"
 # pyright: reportInvalidTypeVarUse=false, reportRedeclaration=false, reportAssignmentType=false
+# pyright: reportIncompatibleVariableOverride=false
 
 from typing import Generic, Protocol, TypeAlias, TypeVar
 
@@ -46,11 +47,26 @@ class Names(Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     sort: _Sort
     text: _Text
     keywords: _Keywords
+    hybrid_keywords: _Keywords
+
+class LenientNames(Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
+    """The names of a class in a module without `--strict`."""
+
+    hybrid_keywords: str  # as in 0.5.0
+    is_lenient: None
+
+class LenientClassNames(LenientNames[_Where, _Unfit, _Property, _Sort, _Text, str]):
+    """The same for a typed class, whose clauses took any name and dict in 0.5.0.
+
+    A keyword may have any boost, as in "title^1.5", so no list of literals has all keywords.
+    """
+
+    is_lenient_class: None
 
 class Query(Protocol[_Self_co, _Names_co, _Arguments_co]):
     """The `self` of a clause. The first parameter stands for `Self`, which can't be used beside such an annotation."""
 
-    def copy(self) -> _Self_co: ...
+    def __same__(self) -> _Self_co: ...
     def __checks__(self) -> Checks[_Names_co, _Arguments_co]: ...
 
 # The `self` of the three clauses that select more. After them, a query for a `--strict` class has another type.
@@ -80,9 +96,11 @@ MYPY = False  # mypy takes this name for True
 
 if MYPY:
     MypyQuery: TypeAlias = Query[_T, _U, _V]
+    MypyGenerates: TypeAlias = Generates[_T, _U, _V]
     PyrightQuery: TypeAlias = list[_T]  # hides an overload from mypy
 else:
     class MypyQuery(Generic[_T, _U, _V]): ...  # hides an overload from pyright and editors
+    class MypyGenerates(Generic[_T, _U, _V]): ...
     PyrightQuery: TypeAlias = _T
 
 class AdditionalOf(Protocol[_T]):
@@ -92,6 +110,15 @@ class AdditionalOf(Protocol[_T]):
     _is_property: None
 
 # Members of `Names`
+
+class Lenient(Protocol):
+    is_lenient: None
+
+class LenientClass(Protocol):
+    is_lenient_class: None
+
+class LenientProperty(Lenient, Protocol[_T]):
+    property: _T
 
 class TakesWhere(Protocol[_T, _U]):
     where: _T
@@ -108,6 +135,9 @@ class TakesText(Protocol[_T]):
 
 class TakesKeywords(Protocol[_T]):
     keywords: _T
+
+class TakesHybridKeywords(Protocol[_T]):
+    hybrid_keywords: _T
 
 # Members of `Arguments`
 

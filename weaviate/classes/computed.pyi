@@ -2,7 +2,8 @@
 
 An overload with `Computed` has the keyword `_: Computed = COMPUTED`, which no program passes. pyright solves the
 variable with one constraint for a literal and with another for a `str`, and the default fits only the latter.
-mypy can't tell a literal from a `str`. It infers a written list or dict from its context, which allows no name here.
+mypy infers a written list or dict from its context, which allows no name here. It distinguishes a literal from a `str`
+only through `Variable`, which has no effect inside a list.
 
 If a checker comes to solve these in another way, it misses mistakes; right programs still pass.
 """
@@ -11,7 +12,9 @@ If a checker comes to solve these in another way, it misses mistakes; right prog
 # ruff: noqa: PYI001
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, Literal, LiteralString, Never, Protocol, TypeAlias, TypeVar
+from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAlias, TypeVar
+
+from weaviate_graphql.arguments import AdditionalTypo
 
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql.get import LinkTo
@@ -37,6 +40,10 @@ class _Built(Protocol[_T_co, _Item_co, _T]):  # type: ignore[misc]  # with an in
 FilterVariable: TypeAlias = _Built[object, str, Any]
 ListVariable: TypeAlias = _Built[object, Mapping[str, object], Any]
 
+# mypy rejects `{"a": 1, **more}` as a TypedDict. Without a context, it infers `dict[str, Any]` if `more` has that type,
+# and only a dict with values of the type `Any` fits this bound.
+Unpacked = TypeVar("Unpacked", bound=Mapping[str, Never])
+
 MYPY = False  # mypy takes this name for True
 
 if MYPY:
@@ -57,6 +64,18 @@ if MYPY:
     BuiltPath: TypeAlias = _List[Unchecked, BuiltPath]
     Untyped: TypeAlias = Never  # beside anything but TypedDicts, mypy no longer names a wrong key
 
+    class _OwnClass(Protocol[_T_co]):
+        @property  # type: ignore[misc]
+        def __class__(self) -> type[_T_co]: ...  # type: ignore[override]
+        def casefold(self) -> str: ...
+
+    # Beside `Literal[0]`, mypy solves the variable with the literal of a written string. The class of that string is
+    # `str`, which is not a subtype of the literal. So only a string of the type `str` fits.
+    Variable: TypeAlias = _OwnClass[_T] | Literal[0]
+
+    # Each string fits `Variable[NoTypo]`, except the literals that solve the variable with its first constraint.
+    NoTypo = TypeVar("NoTypo", AdditionalTypo, str)
+
 else:
     class _NoStr: ...  # or pyright would widen this constraint to the last
 
@@ -73,3 +92,7 @@ else:
     BuiltNamesOr: TypeAlias = SequenceNotStr[_T | _Expression | Literal[0]]
     BuiltPath: TypeAlias = _Path[str | Literal[0], str]
     Untyped: TypeAlias = Mapping[str, Never]  # `dict[str, Any]` fits
+
+    class Variable(Generic[_T]): ...  # `Computed` takes a `str` already
+
+    NoTypo = TypeVar("NoTypo", AdditionalTypo | _NoStr, str)

@@ -87,9 +87,8 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         _docstring(item.description or f"An object of {item.name}."),
         "",
         f'    __collection__ = "{item.name}"',
+        f"    additional = {_additional(item)}()",  # mypy can't inherit it from two bases with different types
     ]
-    if item.is_strict:  # mypy refuses to inherit it from two bases with different types
-        lines.append(f"    additional = {_additional(item)}()")
     if item.multi_tenant:
         lines.append("    __multi_tenant__ = True")
     if item.vectors:
@@ -99,7 +98,8 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
     if not is_stub:
         lines.append(_settings(item))
     else:
-        lines += ["", "    @classmethod", f"    def __checks__(cls) -> _{item.identifier}_Checks: ..."]
+        checks = f"_{item.identifier}_{'Checks' if item.is_strict else 'ClassChecks'}"
+        lines += ["", "    @classmethod", f"    def __checks__(cls) -> {checks}: ..."]
         if item.multi_tenant:
             lines += ["", "    @classmethod", "    def __tenant__(cls) -> str: ..."]
     lines += [
@@ -119,10 +119,10 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
 
 
 def _additional(item: Class) -> str:
-    names = [literal(item.vectors), *([literal(item.multi_vectors)] if item.multi_vectors else [])]
     if item.is_strict:
+        names = [literal(item.vectors), *([literal(item.multi_vectors)] if item.multi_vectors else [])]
         return f'wv.strict.Additional["{forward_name(item.identifier)}", {", ".join(names)}]'
-    return f"wv.{'MultiVector' if item.multi_vectors else ''}Additional[{', '.join(names)}]"
+    return f"wv.LenientAdditional[{literal(item.vectors)}, {literal(item.multi_vectors)}]"
 
 
 def _nested_class(nested: Nested, owner: Class, *, is_stub: bool) -> str:

@@ -71,6 +71,15 @@ _PUBLIC = frozenset(
 )
 """The types that programs import. `weaviate.classes.client_name` knows them too."""
 
+_LENIENT = """\
+_AnyWhere: typing.TypeAlias = {} | dicts.AnyOperands | dicts.ComputedFilter
+class _AnyFilter(_api_.AnyFilter, dicts.Unfit, total=False):
+    path: list[str]
+class _LenientArguments(_api_.Arguments[str], typing.Generic[_Vector]):
+    vector_name: _Vector
+"""
+"""The types of clauses that typed classes without `--strict` share. Vector names inside a dict take any `str`."""
+
 
 def kind_of(item: Property) -> str:
     """Return the data type without brackets, or "reference"."""
@@ -110,6 +119,8 @@ class Dicts:
         if self._classes:
             yield "\n".join(["if dicts.MYPY:", *self._for_each_class(self._for_mypy, indent="    ")])
             yield "\n".join(["else:", *self._for_each_class(self._for_pyright, indent="    ")])
+        if not all(item.is_strict for item in self._classes.values()):
+            yield _LENIENT.format(" | ".join(f"_api_.{name}[str]" for names in _FILTERS.values() for name in names))
         yield from self._for_each_class(self._objects)
         yield from self._for_each_class(self._queries)
 
@@ -174,13 +185,38 @@ class Dicts:
         yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         names = ", ".join(self.name(item, each) for each in ("Where", "Filter", "Names", "Sort", "Texts", "Keywords"))
         checks, arguments = self.name(item, "Checks"), f"_api_.Arguments[{literal(item.vectors)}]"
-        yield f"class {checks}(queries.Checks[queries.Names[{names}], {arguments}], typing.Protocol): ..."
+        holder = "queries.Names" if item.is_strict else "queries.LenientNames"
+        yield f"class {checks}(queries.Checks[{holder}[{names}], {arguments}], typing.Protocol): ..."
+        if not item.is_strict:
+            yield self._class_checks(item)
         for kind, row in ("Get", "Row"), ("Aggregate", "Metrics"):
             types = f"_AnyState, {literal([item.name])}, {self.name(item, row)}, {checks}"
             for what in kind, f"Async{kind}":
                 yield f"{self.name(item, what)}: typing.TypeAlias = queries.{what}ByName[{types}]"
         stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
         yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
+
+    def _class_checks(self, item: Class) -> str:
+        """Return the checks of a typed class without `--strict`. They take any name where a checker needs that."""
+        where, unfit = "_AnyWhere", "_AnyFilter"
+        if self._has_listed_paths(item):
+            where = f"dicts.ByChecker[{self.name(item, 'Where')} | dicts.AnyOperands, _AnyWhere]"
+            unfit = self.name(item, "Filter")
+        in_lists = f"dicts.ByChecker[{self.name(item, 'Names')}, str]"
+        names = f"{where}, {unfit}, {in_lists}, {self.name(item, 'Sort')}, {self.name(item, 'Texts')}"
+        checks = f"queries.Checks[queries.LenientClassNames[{names}], _LenientArguments[{literal(item.vectors)}]]"
+        return f"class {self.name(item, 'ClassChecks')}({checks}, typing.Protocol): ..."
+
+    def _has_listed_paths(self, item: Class) -> bool:
+        """Return True if the literals in the stub cover every path that a filter of this class can have.
+
+        They don't for classes behind a third reference, or for nested objects, whose paths may have indexes.
+        """
+        steps, reached = self._reachable(item)
+        properties = [each for name in reached for each in self._classes[name].properties]
+        links = [each for each in properties if kind_of(each) == "reference"]
+        has_all_steps = all(stored_name(link.name) in steps and {*link.data_types} <= {*reached} for link in links)
+        return has_all_steps and not any(kind_of(each) == "object" for each in properties)
 
     def _for_mypy(self, item: Class) -> Iterator[str]:
         """Yield the types that differ by checker. Filters recurse in the package, which pyright infers badly."""

@@ -6,6 +6,7 @@ Unlike those of `types.py`, they are generic in the names of a class, and a filt
 from __future__ import annotations
 
 import json
+import re
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.graphql.types_module import BUILT_IN, python_type
@@ -191,9 +192,21 @@ def _results(tree: Tree) -> Iterator[str]:
     yield f"AdditionalObject: TypeAlias = {_literal(objects)}"
     yield f"AdditionalText: TypeAlias = {_literal(texts)}"
     yield '"""No type tells GraphQL text from a misspelled name, so these are the usual texts."""\n'
+    typos = {typo for name in fields for typo in _typos(name)} - fields.keys()
+    yield f"AdditionalTypo: TypeAlias = {_literal(sorted(typos))}"
+    yield '"""A clause that takes any GraphQL text can still reject these misspelled names."""\n'
     for path in sorted(_RESULTS, reverse=True):  # inner objects first
         yield _typed_dict(_RESULTS[path], _result_keys(tree, path))
     yield _typed_dict("Additional", _result_keys(tree, "_additional"), "TypedDict, Generic[_T]")
+
+
+def _typos(name: str) -> Iterator[str]:
+    """Yield a name in snake case, in lowercase, with each letter left out, and with each pair of neighbors swapped."""
+    yield re.sub("[A-Z]", r"_\g<0>", name).lower()
+    yield name.lower()
+    for index in range(len(name)):
+        yield name[:index] + name[index + 1 :]
+        yield name[:index] + name[index : index + 2][::-1] + name[index + 2 :]
 
 
 def _result_keys(tree: Tree, path: str) -> dict[str, str]:

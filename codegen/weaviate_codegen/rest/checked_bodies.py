@@ -44,6 +44,8 @@ class Overloads:
 
     written: OperationView
     computed: OperationView
+    unpacked: OperationView | None
+    """The overload with which mypy takes `{**more}`. It is None for a body that is a list."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,9 +79,10 @@ class CheckedBodies:
         keys = self._dict_name(model)
         if view.body.startswith("Sequence["):
             written, computed = f"Sequence[{model} | {keys}]", f"Sequence[{model} | {keys} | BuiltDict[Computed]]"
-        else:  # beside a model, mypy would not name the wrong key of a TypedDict
-            written, computed = f"{keys} | Either | Or", f"{model} | BuiltDict[Computed]"
-        return Overloads(replace(view, body=written), replace(view, body=computed))
+            return Overloads(replace(view, body=written), replace(view, body=computed), None)
+        # Beside a model, mypy would not name the wrong key of a TypedDict.
+        written, computed = f"{keys} | Either | Or", f"{model} | BuiltDict[Computed]"
+        return Overloads(replace(view, body=written), replace(view, body=computed), replace(view, body="Unpacked"))
 
     def _dict_name(self, model: str) -> str:
         if model not in self._needed:

@@ -1,8 +1,8 @@
-"""On a `TypedClient`, typed classes have the checks of a query by name. Checkers flag only the marked lines."""
+"""With `--strict`, typed classes have the checks of a query by name. Checkers flag only the marked lines."""
 
 from typing import Any, TypeVar, assert_type
 
-from library import Article, ArticleGet, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
+from strict_library import Article, ArticleGet, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
 
 import weaviate
 from weaviate.classes import Selectable, TypedAggregate, TypedGet, TypedGetQuery, unchecked
@@ -120,12 +120,11 @@ def searched_by_name(query: ArticleGet) -> ArticleGet:
     return query.with_limit(1).with_bm25("a", ["title"]).with_additional("id").with_generate("a").with_rerank("body")
 
 
-def mypy_takes_a_variable_for_its_bound(query: ByName) -> ByName:
-    return query.with_bm25("a", ["title"])  # mypy
+def a_type_variable_stays(query: ByName) -> ByName:
+    return query.with_bm25("a", ["title"])
 
 
 def annotations_take_and_return_checked_queries(client: TypedClient) -> None:
-    query = client.query.get(Article)
-    query = long(query, client.query.aggregate(Article), "a")
+    query = long(client.query.get(Article), client.query.aggregate(Article), "a")
     assert_type(filtered(query, None).do(), list[Article])
     filtered(client.query.get(Article), None).with_rerank("content")  # mistake

@@ -42,7 +42,7 @@ def computed(client: TypedClient, built: dict[str, Any], loose: Mapping[str, obj
     client.rest.schema.tenants_create("Journal", body=tenants)
     client.rest.schema.tenants_create("Journal", body=[tenant, built, Tenant(name="ben")])
     client.rest.schema.tenants_create("Journal", body=[tenant, {"name": "ben"}])  # mypy
-    client.rest.backups.create("s3", body={**built, "id": "monday"})  # mypy
+    client.rest.backups.create("s3", body={**built, "id": "monday"})
 
 
 async def awaited(client: AsyncTypedClient, built: dict[str, Any]) -> weaviate_rest.AsyncRestApi:
