@@ -44,7 +44,7 @@ class _ArticleDetailsNestedProperty(wv.Object[ArticleDetails]):
 
 
 class _ArticleProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     details: _ArticleDetailsNestedProperty = _ArticleDetailsNestedProperty("details", ArticleDetails)
     has_authors: wv.Reference[Author] = wv.Reference("hasAuthors", "Author")
     """Who wrote it."""
@@ -58,7 +58,7 @@ class Article(_ArticleProperties, wv.Model):
     """A written work."""
 
     __collection__ = "Article"
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A written work.",
@@ -81,7 +81,7 @@ class _ArticlePath(_ArticleProperties, wv.Path[wv.R]):
 
 
 class _AuthorProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     born: wv.Date = wv.Date("born")
     lives_at: wv.Geo = wv.Geo("livesAt")
     name: wv.Text = wv.Text("name")
@@ -92,7 +92,7 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes."""
 
     __collection__ = "Author"
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A person who writes.",

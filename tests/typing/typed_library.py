@@ -79,7 +79,7 @@ class _ArticleDetailsNestedProperty(wv.Object[ArticleDetails]):
 
 
 class _ArticleProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Literal["body_vector", "title_vector"], typing.Never]()
+    additional = wv.LenientAdditional[typing.Literal["body_vector", "title_vector"]]()
     body: wv.Text = wv.Text("body")
     chapters: _ArticleChaptersNestedProperty = _ArticleChaptersNestedProperty("chapters", ArticleChapters)
     contact: wv.Phone = wv.Phone("contact")
@@ -107,7 +107,7 @@ class Article(_ArticleProperties, wv.Model):
     """A written work, with two named vectors"""
 
     __collection__ = "Article"
-    additional = wv.LenientAdditional[typing.Literal["body_vector", "title_vector"], typing.Never]()
+    additional = wv.LenientAdditional[typing.Literal["body_vector", "title_vector"]]()
     __vectors__ = ("body_vector", "title_vector")
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
@@ -177,7 +177,7 @@ class _AuthorAddressNestedProperty(wv.Object[AuthorAddress]):
 
 
 class _AuthorProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     active: wv.Boolean = wv.Boolean("active")
     address: _AuthorAddressNestedProperty = _AuthorAddressNestedProperty("address", AuthorAddress)
     aliases: wv.TextList = wv.TextList("aliases")
@@ -195,7 +195,7 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes"""
 
     __collection__ = "Author"
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A person who writes",
@@ -221,7 +221,7 @@ class _AuthorPath(_AuthorProperties, wv.Path[wv.R]):
 
 
 class _CategoryProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     name: wv.Text = wv.Text("name")
     rank: wv.Int = wv.Int("rank")
 
@@ -230,7 +230,7 @@ class Category(_CategoryProperties, wv.Model):
     """A subject heading"""
 
     __collection__ = "Category"
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A subject heading",
@@ -252,7 +252,7 @@ class _CategoryPath(_CategoryProperties, wv.Path[wv.R]):
 
 
 class _JournalProperties(wv.Properties):
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     founded: wv.Date = wv.Date("founded")
     issn: wv.Text = wv.Text("issn")
     issues_per_year: wv.Int = wv.Int("issuesPerYear")
@@ -263,7 +263,7 @@ class Journal(_JournalProperties, wv.Model):
     """A periodical, one tenant per publisher"""
 
     __collection__ = "Journal"
-    additional = wv.LenientAdditional[typing.Never, typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     __multi_tenant__ = True
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{

@@ -11,7 +11,12 @@ from weaviate.version import V4_NAME
 if TYPE_CHECKING:
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
     from weaviate.classes import strict as strict
-    from weaviate.classes.additional import Additional, LenientAdditional, MultiVectorAdditional
+    from weaviate.classes.additional import (
+        Additional,
+        LenientAdditional,
+        LenientMultiVectorAdditional,
+        MultiVectorAdditional,
+    )
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
     from weaviate.classes.property_paths import R, Selectable, Step
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
@@ -58,6 +63,7 @@ __all__ = [
     "Int",
     "IntList",
     "LenientAdditional",
+    "LenientMultiVectorAdditional",
     "Model",
     "MultiVectorAdditional",
     "Nested",
@@ -99,7 +105,7 @@ __all__ = [
 if not TYPE_CHECKING:  # type checkers would accept any name
     _getattr, __dir__ = lazy_names(
         __name__,
-        additional=["Additional", "LenientAdditional", "MultiVectorAdditional"],
+        additional=["Additional", "LenientAdditional", "LenientMultiVectorAdditional", "MultiVectorAdditional"],
         property=["GeoCoordinates", "PhoneNumber"],
         property_paths=["R", "Selectable", "Step"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],

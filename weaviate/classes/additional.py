@@ -70,7 +70,7 @@ class MultiVectorAdditional(Additional[V], Generic[V, Multi]):
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
 
 
-class LenientAdditional(MultiVectorAdditional[V, Multi]):
+class LenientAdditional(Additional[V]):
     """The attribute `additional` in a module without `--strict`, in version 0.6.0 and later.
 
     Type checkers don't know what a query selected, so they accept a score, distance or certainty as a `float` without
@@ -84,7 +84,21 @@ class LenientAdditional(MultiVectorAdditional[V, Multi]):
         @overload
         def __get__(self, instance: Path[R], owner: object, /) -> AdditionalExpression[R, V]: ...
         @overload
-        def __get__(self, instance: M, owner: object, /) -> _LenientValues[M, V, Multi]: ...
+        def __get__(self, instance: M, owner: object, /) -> _LenientValues[M, V]: ...
+        def __get__(self, instance: Any, owner: object, /) -> Any: ...
+
+
+class LenientMultiVectorAdditional(MultiVectorAdditional[V, Multi]):
+    """The same as `LenientAdditional`, for a class whose vectors `Multi` are multi-vectors."""
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[M], /) -> AdditionalExpression[M, V]: ...
+        @overload
+        def __get__(self, instance: Path[R], owner: object, /) -> AdditionalExpression[R, V]: ...
+        @overload
+        def __get__(self, instance: M, owner: object, /) -> _LenientMultiVectorValues[M, V, Multi]: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
 
 
@@ -289,10 +303,12 @@ if TYPE_CHECKING:
 
         def __get__(self, instance: AdditionalValues[Any, Any], owner: object) -> float | Any: ...
 
-    class _LenientValues(_MultiVectorValues[M, V, Multi]):
+    class _LenientValues(AdditionalValues[M, V]):
         distance = _FloatOrAny("distance", float)
         certainty = _FloatOrAny("certainty", float)
         score = _FloatOrAny("score", float)
+
+    class _LenientMultiVectorValues(_LenientValues[M, V], _MultiVectorValues[M, V, Multi]): ...
 
 
 class Group(Generic[M]):

@@ -1,44 +1,26 @@
-"""The clauses of queries by name and of queries for typed classes, as type checkers see them.
-
-The first overloads of a clause are for queries without checks, such as those of a plain client. The others read what
-they take from `self` (see `checks.pyi`). Some are for computed arguments (see `computed.pyi`), and some for written
-ones, whose errors are the useful ones. pyright reports the last overload with the fewest wrong arguments, so some of
-the former have three keywords. A computed list has an overload of its own, because beside a `Sequence`, mypy would
-take a written list for one.
-"""
+"""The clauses of `get`, as type checkers see them. `search_clauses.pyi` explains the overloads."""
 
 # These classes take less than their bases, on purpose.
 # mypy: disable-error-code="override, misc, overload-cannot-match, overload-overlap"
 # pyright: reportIncompatibleMethodOverride=false, reportRedeclaration=false, reportInvalidTypeVarUse=false
 # pyright: reportGeneralTypeIssues=false, reportOverlappingOverload=false, reportInvalidTypeArguments=false
-# ruff: noqa: PYI001, PYI011
+# ruff: noqa: PYI011
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, Literal, Never, Self, TypeAlias, TypeVar, Unpack, overload
+from typing import Any, Generic, Literal, Self, TypeAlias, TypeVar, Unpack, overload
 
 from weaviate_graphql import types as graphql
 
-from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checks
 from weaviate.classes import selected_queries as selected
 from weaviate.classes.checks import MypyQuery, Query
-from weaviate.classes.computed import (
-    COMPUTED,
-    BuiltDict,
-    BuiltNamesOr,
-    Computed,
-    NoTypo,
-    Unpacked,
-    Variable,
-)
-from weaviate.classes.queries import TypedAggregate, TypedGet
+from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNamesOr, Computed, NoTypo, Unpacked, Variable
 from weaviate.classes.record import Model
-from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.builder import ClassQuery
+from weaviate.classes.search_clauses import Either, MypyLenient, Or, Rough, SearchClauses, WithoutChecks
 from weaviate.gql.get import AdditionalProperties, GetQuery, HybridFusion
-from weaviate.gql.searches import HybridOptions, Media, SearchOptions
-from weaviate.types import UUID, AnyDict, SequenceNotStr, Vector
+from weaviate.gql.searches import HybridOptions
+from weaviate.types import AnyDict, SequenceNotStr, Vector
 
 _Answer = TypeVar("_Answer")
 _VectorName = TypeVar("_VectorName", bound=str)
@@ -57,8 +39,6 @@ _Self = TypeVar("_Self")
 _Name = TypeVar("_Name")
 _Object = TypeVar("_Object")
 _Dict = TypeVar("_Dict")
-_Where = TypeVar("_Where")
-_Unfit = TypeVar("_Unfit")
 _Sort = TypeVar("_Sort")
 _Keywords = TypeVar("_Keywords")
 _Targets = TypeVar("_Targets")
@@ -77,306 +57,15 @@ _Same = TypeVar("_Same")
 """`Never`, except where `clauses_by_name.pyi` gives mypy the type of `self` through it."""
 
 _String = TypeVar("_String")
-_MypyLenient: TypeAlias = MypyQuery[_Self, checks.LenientClass, object]
 
 _Fields: TypeAlias = (
     AdditionalProperties | Mapping[_Object, Sequence[str]] | tuple[Mapping[_Object, Sequence[str]], AnyDict]
 )
 
-# If no overload fits, mypy names the wrong argument only of the first that fits roughly, and no dict roughly fits a
-# TypedDict. It does fit the bound of these variables. mypy can't choose between the two, so it solves both as `Never`,
-# and then checks the dict against the TypedDict alone.
-Either = TypeVar("Either", bound=Mapping[Never, Never])
-Or = TypeVar("Or", bound=Mapping[Never, Never])
-
-# A query without checks. As a variable, it keeps its type in generic functions. pyright ignores a protocol as a bound.
-_NoChecks: TypeAlias = checks.Checks[checks.Nothing, checks.Nothing]
-_WithoutChecks: TypeAlias = (
-    TypedGet[Any, Any, Any, Any, Any, _NoChecks]
-    | AsyncTypedGet[Any, Any, Any, Any, Any, _NoChecks]
-    | TypedAggregate[Any, Any, Any, _NoChecks]
-    | AsyncTypedAggregate[Any, Any, Any, _NoChecks]
-)
-_Lenient = TypeVar("_Lenient", bound=_WithoutChecks)
-
-MYPY = False  # mypy takes this name for True
-
-if MYPY:
-    Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
-else:
-    Rough: TypeAlias = Never
-
-class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, _Condition, _Neighbor, _Same]):
-    def __same__(self) -> Self: ...
-    @overload
-    def with_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
-    @overload
-    def with_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: BuiltDict[Computed] | None,
-        *,
-        _: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-        *,
-        _: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: Query[_Self, checks.LenientClass, object],
-        content: dicts.OperandsWithOperator[Computed, _String],
-        *,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self | _Same: ...
-    @overload
-    def with_where(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def and_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
-    @overload
-    def and_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: BuiltDict[Computed] | None,
-        *,
-        _: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-        *,
-        _: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: Query[_Self, checks.LenientClass, object],
-        content: dicts.OperandsWithOperator[Computed, _String],
-        *,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self | _Same: ...
-    @overload
-    def and_where(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.PyrightQuery[_Lenient],
-        content: Vector | graphql.NearVector | AnyDict,
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_vector(
-        self: _Lenient, content: Vector | graphql.NearVector | AnyDict, **options: Unpack[SearchOptions[_VectorName]]
-    ) -> _Lenient: ...
-    @overload
-    def with_near_vector(
-        self: MypyQuery[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed],
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]],
-        content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.PyrightQuery[_Lenient],
-        content: Sequence[str] | graphql.NearText | AnyDict,
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_text(
-        self: _Lenient,
-        content: Sequence[str] | graphql.NearText | AnyDict,
-        **options: Unpack[SearchOptions[_VectorName]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_text(
-        self: MypyQuery[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed],
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]],
-        content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.PyrightQuery[_Lenient],
-        content: UUID | _Neighbor | graphql.NearObject | AnyDict,
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_object(
-        self: _Lenient,
-        content: UUID | _Neighbor | graphql.NearObject | AnyDict,
-        **options: Unpack[SearchOptions[_VectorName]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_object(
-        self: MypyQuery[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: UUID | _Neighbor,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: UUID | _Neighbor | BuiltDict[Computed],
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]],
-        content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.PyrightQuery[_Lenient],
-        content: Media | AnyDict,
-        encode: bool = True,
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _Lenient: ...
-    @overload
-    def with_near_image(
-        self: _Lenient, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[_VectorName]]
-    ) -> _Lenient: ...
-    @overload
-    def with_near_image(
-        self: MypyQuery[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
-        content: _Dict | Either | Or,
-        encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
-        content: Media,
-        encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
-        content: Media | BuiltDict[Computed],
-        encode: bool = True,
-        *,
-        _: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
-        content: _Dict,
-        encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: MypyQuery[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]],
-        content: Unpacked,
-        encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
+_Lenient = TypeVar("_Lenient", bound=WithoutChecks)
 
 class GetClauses(
-    _Searches[_Answer, _VectorName, _Condition, _Neighbor, _Same],
+    SearchClauses[_Answer, _VectorName, _Condition, _Neighbor, _Same],
     GetQuery[_Answer, _VectorName],
     Generic[_Answer, _VectorName, _Other, _Condition, _Neighbor, _Searched, _Filterable, _Ordering, _Additional, _Same],
 ):
@@ -414,10 +103,10 @@ class GetClauses(
     @overload
     def with_sort(self: Query[_Self, checks.TakesSort[_Sort], object], content: _Sort) -> _Self | _Same: ...
     @overload
-    def with_sort(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
+    def with_sort(self: MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
     @overload
     def with_sort(
-        self: _MypyLenient[_Self], content: Sequence[_Ordering | dicts.AnySort | dicts.ComputedOrder[str]]
+        self: MypyLenient[_Self], content: Sequence[_Ordering | dicts.AnySort | dicts.ComputedOrder[str]]
     ) -> _Self | _Same: ...
     @overload
     def with_additional(
@@ -643,7 +332,7 @@ class GetClauses(
     @overload
     def with_ask(self: Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self | _Same: ...
     @overload
-    def with_ask(self: _MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
+    def with_ask(self: MypyLenient[_Self], content: Unpacked) -> _Self | _Same: ...
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | _Other | Rough) -> Self: ...
     @overload
@@ -791,182 +480,6 @@ class GetClauses(
     @overload
     def with_argument(
         self: Query[_Self, object, checks.TakesGetArgument[_Name]],
-        name: Computed | Variable[_String],
-        value: Any,
-        *,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-
-class AggregateClauses(
-    _Searches[_Answer, _VectorName, _Condition, _Neighbor, _Same],
-    AggregateQuery[_Answer, _VectorName],
-    Generic[_Answer, _VectorName, _Condition, _Neighbor, _Searched, _Same],
-):
-    @overload
-    def with_group_by_filter(self: _Lenient, properties: Sequence[str | _Searched]) -> _Lenient: ...
-    @overload
-    def with_group_by_filter(
-        self: Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | _Searched]
-    ) -> _Self | _Same: ...
-    @overload
-    def with_group_by_filter(
-        self: Query[_Self, checks.TakesProperty[_Name], object],
-        properties: BuiltNamesOr[Computed, _Searched],
-        *,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_bm25(
-        self: _Lenient,
-        query: str,
-        properties: Sequence[str | _Searched] | None = None,
-        *,
-        search_operator: AnyDict | None = None,
-    ) -> _Lenient: ...
-    @overload
-    def with_bm25(
-        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
-        query: str,
-        properties: Sequence[_Keywords | _Searched] | None = None,
-        *,
-        search_operator: _Operator | None = None,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_bm25(
-        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
-        query: str,
-        properties: Sequence[_Keywords | _Searched] | None = None,
-        *,
-        search_operator: _Operator | BuiltDict[Computed] | None = None,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_bm25(
-        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
-        query: str,
-        properties: BuiltNamesOr[Computed, _Searched] | None = None,
-        *,
-        search_operator: _Operator | BuiltDict[Computed] | None = None,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_bm25(
-        self: Query[_Self, checks.LenientClass, object],
-        query: str,
-        properties: Sequence[str | _Searched] | None = None,
-        *,
-        search_operator: dicts.SearchWithOperator[Computed, _String],
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_hybrid(
-        self: _Lenient,
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: Sequence[str | _Searched] | None = None,
-        *,
-        fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions[_VectorName]],
-    ) -> _Lenient: ...
-    @overload
-    def with_hybrid(
-        self: Query[
-            _Self,
-            checks.TakesHybridKeywords[_Keywords],
-            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
-        ],
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: Sequence[_Keywords | _Searched] | None = None,
-        *,
-        fusion_type: HybridFusion | _Fusion | Rough | None = None,
-        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_hybrid(
-        self: Query[
-            _Self,
-            checks.TakesHybridKeywords[_Keywords],
-            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
-        ],
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: Sequence[_Keywords | _Searched] | None = None,
-        *,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-        **options: Unpack[
-            dicts.HybridOptions[
-                _Vector | Computed,
-                _Targets | BuiltDict[Computed],
-                _Search | BuiltDict[Computed],
-                _Operator | BuiltDict[Computed],
-            ]
-        ],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_hybrid(
-        self: Query[
-            _Self,
-            checks.TakesHybridKeywords[_Keywords],
-            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
-        ],
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: BuiltNamesOr[Computed, _Searched] | None = None,
-        *,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-        **options: Unpack[
-            dicts.HybridOptions[
-                _Vector | Computed,
-                _Targets | BuiltDict[Computed],
-                _Search | BuiltDict[Computed],
-                _Operator | BuiltDict[Computed],
-            ]
-        ],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_hybrid(
-        self: Query[_Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]],
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: Sequence[str | _Searched] | None = None,
-        *,
-        fusion_type: HybridFusion | _Fusion | None = None,
-        _: Computed = COMPUTED,
-        __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_argument(self: _Lenient, name: str, value: Any) -> _Lenient: ...
-    @overload
-    def with_argument(
-        self: Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any
-    ) -> _Self | _Same: ...
-    @overload
-    def with_argument(
-        self: Query[_Self, object, checks.TakesAggregateArgument[_Name]],
         name: Computed | Variable[_String],
         value: Any,
         *,

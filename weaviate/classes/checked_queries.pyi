@@ -14,10 +14,8 @@ from typing_extensions import TypeAliasType
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
 from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes import checked_dicts as dicts
-from weaviate.classes.checked_clauses import AggregateClauses, GetClauses
-from weaviate.classes.checked_clauses import Either as Either
-from weaviate.classes.checked_clauses import Or as Or
-from weaviate.classes.checked_clauses import Rough as Rough
+from weaviate.classes.aggregate_clauses import AggregateClauses
+from weaviate.classes.checked_clauses import GetClauses
 from weaviate.classes.checks import AdditionalOf
 from weaviate.classes.checks import Checks as Checks
 from weaviate.classes.checks import LenientClassNames as LenientClassNames
@@ -32,6 +30,9 @@ from weaviate.classes.released_queries import Aggregate as Aggregate
 from weaviate.classes.released_queries import AsyncAggregate as AsyncAggregate
 from weaviate.classes.released_queries import AsyncGet as AsyncGet
 from weaviate.classes.released_queries import Get as Get
+from weaviate.classes.search_clauses import Either as Either
+from weaviate.classes.search_clauses import Or as Or
+from weaviate.classes.search_clauses import Rough as Rough
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder, LinkTo
 from weaviate.types import ClassName, JsonObject

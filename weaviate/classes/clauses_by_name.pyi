@@ -10,7 +10,8 @@ variable. It returns `_Self | _Same`, in which `_Self` is `Never` and `_Same` is
 
 from typing import Never, Self, TypeAlias, TypeVar
 
-from weaviate.classes.checked_clauses import AggregateClauses, GetClauses
+from weaviate.classes.aggregate_clauses import AggregateClauses
+from weaviate.classes.checked_clauses import GetClauses
 from weaviate.types import JsonObject
 
 _Same = TypeVar("_Same")

@@ -19,9 +19,9 @@ from weaviate_graphql.arguments import AdditionalName, AdditionalObject, Provide
 
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
 from weaviate.classes import checked_dicts as dicts
-from weaviate.classes.checked_clauses import Either, Or, Rough
 from weaviate.classes.checked_queries import OnlyMypy, Ready, TenantMissing
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
+from weaviate.classes.search_clauses import Either, Or, Rough
 from weaviate.gql.aggregate import AggregateBuilder, AggregateQuery
 from weaviate.gql.builder import ClassQuery
 from weaviate.gql.get import AdditionalProperties, GetBuilder, GetQuery, HybridFusion

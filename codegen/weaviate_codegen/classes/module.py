@@ -119,10 +119,10 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
 
 
 def _additional(item: Class) -> str:
+    names = [literal(item.vectors), *([literal(item.multi_vectors)] if item.multi_vectors else [])]
     if item.is_strict:
-        names = [literal(item.vectors), *([literal(item.multi_vectors)] if item.multi_vectors else [])]
         return f'wv.strict.Additional["{forward_name(item.identifier)}", {", ".join(names)}]'
-    return f"wv.LenientAdditional[{literal(item.vectors)}, {literal(item.multi_vectors)}]"
+    return f"wv.Lenient{'MultiVector' if item.multi_vectors else ''}Additional[{', '.join(names)}]"
 
 
 def _nested_class(nested: Nested, owner: Class, *, is_stub: bool) -> str:

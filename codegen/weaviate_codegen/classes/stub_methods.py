@@ -26,7 +26,7 @@ READY = "(ready)"
 _FILE = "str | _PathLike_[str]"
 _ONLY_MYPY, _ONLY_PYRIGHT = "queries.OnlyMypy", "queries.OnlyPyright"
 _ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
-"""Types that mypy finds similar to any string or dict, and that accept none. See `checked_clauses.pyi`."""
+"""Types that mypy finds similar to any string or dict, and that accept none. See `search_clauses.pyi`."""
 
 _GUARDS = tuple(Parameter("_" * n, "_Computed_", "_COMPUTED_", is_keyword=True) for n in (1, 2, 3))
 """See `computed.pyi`. pyright reports the overload with the fewest wrong arguments, so with three it picks another."""
