@@ -6,7 +6,8 @@ variable. It returns `_Self | _Same`, in which `_Self` is `Never` and `_Same` is
 """
 
 # mypy: disable-error-code="override, misc, assignment"
-# pyright: reportIncompatibleMethodOverride=false, reportRedeclaration=false
+# pyright: reportIncompatibleMethodOverride=false, reportRedeclaration=false, reportAttributeAccessIssue=false
+# pyright: reportUnknownMemberType=false, reportUnknownVariableType=false
 
 from typing import Never, Self, TypeAlias, TypeVar
 

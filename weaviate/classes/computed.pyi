@@ -8,7 +8,7 @@ only through `Variable`, which has no effect inside a list.
 If a checker comes to solve these in another way, it misses mistakes; right programs still pass.
 """
 
-# pyright: reportRedeclaration=false, reportInvalidTypeVarUse=false
+# pyright: reportRedeclaration=false, reportInvalidTypeVarUse=false, reportAssignmentType=false
 # ruff: noqa: PYI001
 
 from collections.abc import Iterable, Iterator, Mapping

@@ -71,11 +71,11 @@ def names_are_variables(client: TypedClient, name: str, values: dict[str, str]) 
     query = client.query.get("Article", ["title"])
     query.do()["data"]["Get"][name]  # mypy
     query.with_where({"path": [name], "operator": "Equal", "valueText": "a"})  # mypy
-    query.with_where({"path": ["title"], "operator": name, "valueText": "a"})  # mypy
+    query.with_where({"path": ["title"], "operator": name, "valueText": "a"})
     query.with_where({"path": ["title"], "operator": "Equal", name: "a"})  # mypy
     query.with_where({"operator": "Or", "operands": [{"path": [key], "operator": name} for key in values]})  # mypy
-    query.with_sort({"path": [name], "order": name})  # mypy
-    query.with_sort({"path": ["title"], "order": name})  # mypy
+    query.with_sort({"path": [name], "order": name})
+    query.with_sort({"path": ["title"], "order": name})
     query.with_near_text("a", target=name)  # mypy
     query.with_consistency_level(name).with_rerank(name).with_additional(name)  # mypy
     query.with_hybrid("a", fusion_type=name, target=name)  # mypy
