@@ -14,7 +14,7 @@ from weaviate_graphql import types as graphql
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checks
 from weaviate.classes import selected_queries as selected
-from weaviate.classes.checks import MypyQuery, Query
+from weaviate.classes.checks import MypyGenerates, MypyQuery, Query
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNamesOr, Computed, NoTypo, Unpacked, Variable
 from weaviate.classes.record import Model
 from weaviate.classes.search_clauses import Either, MypyLenient, Or, Rough, SearchClauses, WithoutChecks
@@ -460,7 +460,7 @@ class GetClauses(
     ) -> _Self | _Same: ...
     @overload
     def with_generate(
-        self: checks.MypyGenerates[_Self, checks.LenientProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        self: MypyGenerates[_Self, checks.LenientProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[_Name | _Filterable] | None = None,
