@@ -49,13 +49,18 @@ class Names(Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     keywords: _Keywords
     hybrid_keywords: _Keywords
 
+class _AnyText(Protocol):
+    """Any string. Beside `str` itself, editors would not offer the literals of a union."""
+
+    def casefold(self) -> str: ...
+
 class LenientNames(Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     """The names of a class in a module without `--strict`."""
 
-    hybrid_keywords: str  # as in 0.5.0
+    hybrid_keywords: _Keywords | _AnyText  # as in 0.5.0
     is_lenient: None
 
-class LenientClassNames(LenientNames[_Where, _Unfit, _Property, _Sort, _Text, str]):
+class LenientClassNames(LenientNames[_Where, _Unfit, _Property, _Sort, _Text, _Keywords | _AnyText]):
     """The same for a typed class, whose clauses took any name and dict in 0.5.0.
 
     A keyword may have any boost, as in "title^1.5", so no list of literals has all keywords.

@@ -73,8 +73,6 @@ _PUBLIC = frozenset(
 
 _LENIENT = """\
 _AnyWhere: typing.TypeAlias = {} | dicts.AnyOperands | dicts.ComputedFilter
-class _AnyFilter(_api_.AnyFilter, dicts.Unfit, total=False):
-    path: list[str]
 class _LenientArguments(_api_.Arguments[str], typing.Generic[_Vector]):
     vector_name: _Vector
 """
@@ -198,12 +196,12 @@ class Dicts:
 
     def _class_checks(self, item: Class) -> str:
         """Return the checks of a typed class without `--strict`. They take any name where a checker needs that."""
-        where, unfit = "_AnyWhere", "_AnyFilter"
+        where = "_AnyWhere"
         if self._has_listed_paths(item):
             where = f"dicts.ByChecker[{self.name(item, 'Where')} | dicts.AnyOperands, _AnyWhere]"
-            unfit = self.name(item, "Filter")
         in_lists = f"dicts.ByChecker[{self.name(item, 'Names')}, str]"
-        names = f"{where}, {unfit}, {in_lists}, {self.name(item, 'Sort')}, {self.name(item, 'Texts')}"
+        others = [self.name(item, each) for each in ("Sort", "Texts", "Keywords")]
+        names = ", ".join([where, self.name(item, "Filter"), in_lists, *others])
         checks = f"queries.Checks[queries.LenientClassNames[{names}], _LenientArguments[{literal(item.vectors)}]]"
         return f"class {self.name(item, 'ClassChecks')}({checks}, typing.Protocol): ..."
 
