@@ -103,7 +103,7 @@ class LenientMultiVectorAdditional(MultiVectorAdditional[V, Multi]):
 
 
 class _SelectableField(Generic[T]):
-    """An attribute of `AdditionalExpression` that can only be selected."""
+    """A descriptor for an additional value such as `distance`, which a query can select but not filter or sort by."""
 
     def __init__(self, name: str) -> None:
         self._name = name
@@ -178,7 +178,7 @@ class AdditionalExpression(Generic[R, V]):
 
 @dataclass(frozen=True, slots=True)
 class GeneratedExpression(Generic[R]):
-    """The parts of `Generated` in a query."""
+    """The query expressions for the results of `with_generate`, for use with `require` and `pick`."""
 
     single: Value[R, str]
     grouped: Value[R, str]
@@ -207,7 +207,11 @@ class _Value(Generic[T]):
 
 
 class Generated(NamedTuple):
-    """The answers of a generative module: for one object, for all objects (only in the first one), or its error."""
+    """The result of a generative module for one object.
+
+    `single` answers the single prompt. `grouped` answers the grouped task, and is set only on the first object. `error`
+    is the module's error message.
+    """
 
     single: str | None
     grouped: str | None
@@ -232,7 +236,9 @@ def _generated(raw: JsonObject) -> Generated:
 
 
 class AdditionalValues(Generic[M, V]):
-    """The additional values of an object. Those that were not selected are None, a score with a warning.
+    """The additional values of an object, such as its uuid, vector or distance.
+
+    A value that the query did not select is None. Reading an unselected score or distance of a search also warns.
 
     `additional["name"]` returns any value as the server's JSON.
     """
@@ -322,7 +328,7 @@ class Group(Generic[M]):
         self._model = model
 
     def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T:
-        """Return the common value with the type of the property: `group[Article.word_count]`."""
+        """Return the value that this group was grouped by, in the property's type: `group[Article.word_count]`."""
         return cast("T", group_value(property_, self._data.get("groupedBy")))
 
     @property
@@ -355,11 +361,14 @@ class AdditionalField(Selectable[R]):
 
     @abstractmethod
     def _read(self, values: AdditionalValues[Any, Any]) -> Any:
-        """Return the value of an object."""
+        """Return this additional value from the additional values of a result."""
 
 
 class _Selection(AdditionalField[R], Value[R, T]):
-    """A value that is only selected. One that a clause selects, with its arguments, has the name "id"."""
+    """An additional value that a query can select, but not filter or sort by.
+
+    If a clause such as `with_rerank` already selects the value with its arguments, `name` is "id" as a harmless filler.
+    """
 
     __slots__ = ("_reader", "_selections")
 

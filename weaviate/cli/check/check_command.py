@@ -48,15 +48,15 @@ _HAS_OWN_TYPES = re.compile(r"""Client\((?:[^()]|\([^()]*\)){0,2000}\b(?:api|que
 _MAY_BE_NEWER = re.compile(
     r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
 )
-"""Errors that don't hold for a client with the generated types of a newer server, or without validation."""
+"""Matches errors that may not apply if the client has generated types for a newer server, or has validation off."""
 _MOST_CALLERS, _MOST_SHOWN = 5, 120
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"
-"""It has all kinds of searches."""
+"""The vectorizer that is assumed for a class without one, because it supports every kind of search."""
 
 
 def run_check(args: Namespace) -> int:
-    """Print the findings and how much was checked. Return 1 if there are findings."""
+    """Run `weaviate-typed check`, and print the findings and a summary. Return 1 if there are findings, otherwise 0."""
     paths = [Path(path) for path in args.paths]
     if missing := [path for path in paths if not path.exists()]:
         raise UsageError(f"{missing[0]} does not exist: give Python files, notebooks or folders")
@@ -91,7 +91,7 @@ def run_check(args: Namespace) -> int:
 
 
 def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
-    """Leave out that no class has a property, where another way to the same line has told which class lacks it."""
+    """Yield the findings, without "the schema has no property X" if the same line already names a class without X."""
     told = {(source, line, missing_name(text)) for source, line, text in findings if ANY_CLASS not in text}
     for source, line, text in findings:
         if ANY_CLASS not in text or (source, line, missing_name(text)) not in told:
@@ -100,7 +100,7 @@ def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
 
 @dataclass(frozen=True)
 class Unchecked:
-    """A query that was not checked whole."""
+    """The location of a query that was checked only in part or not at all. `verdict` gives the reason."""
 
     source: Source
     line: int
@@ -108,7 +108,7 @@ class Unchecked:
 
 
 def _in_brief(queries: Sequence[Unchecked]) -> Iterator[str]:
-    """Yield one line for the queries of a file that have the same reason."""
+    """Yield one output line per file and reason, with the line numbers of the queries that were not fully checked."""
     places: dict[tuple[Path, str], list[str]] = defaultdict(list)
     for query in queries:
         places[query.source.path, query.verdict].append(query.source.place(query.line)[len(f"{query.source.path}:") :])
@@ -136,7 +136,7 @@ class ProjectCheck:
         self.unchecked: list[Unchecked] = []
 
     def check_models(self) -> None:
-        """Check the fields of the models that are read from typed classes or written to them."""
+        """Check that the project's pydantic models and dataclasses match the typed classes that they read or write."""
         for source, call, message in self._models.problems():
             line = _line_of(call)
             if not _is_silenced(source, call, line):
@@ -160,7 +160,7 @@ class ProjectCheck:
                     break
 
     def find_graphql(self, path: Path) -> None:
-        """Add what needs GraphQL in a file, unless a query has shown it."""
+        """Add findings for `with_ask` and /v1/graphql URLs in a file, unless a query check already reported them."""
         if not MAY_NEED_GRAPHQL.search(self._project.texts[path]):
             return
         source = self._project.source(path)
@@ -215,7 +215,10 @@ class ProjectCheck:
         return [replay for way in ways for replay in replays[way]]
 
     def _replay_one(self, way: Way, trace: Trace) -> Replay:
-        """Replay a query. A test of its class, as in `if name != "Note"`, may rule out the default."""
+        """Replay a recorded query on the real builder. If its class name is a setting, assume the setting's default.
+
+        The default is not assumed if the path has a condition on the class name, such as `if name != "Note"`.
+        """
         call = way.goal.call
         if query_kind(call) in {"get", "aggregate"} and (name := self._models.typed_class_name(way.goal.source, call)):
             return Replay(for_typed_class(trace, name), self._judge)
@@ -226,12 +229,12 @@ class ProjectCheck:
 
 
 def _line_of(call: ast.Call) -> int:
-    """Return the line with the name of the method."""
+    """Return the line number of the method name in a call, which may be in the middle of a multiline chain."""
     return call.func.end_lineno or call.lineno
 
 
 def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place, str]]:
-    """Yield the problems that don't rest on a combination of branches which the program may never take."""
+    """Yield (place, message) for each problem, except those found only on paths that the program may never take."""
     failing: dict[tuple[Place, str], dict[Way, Any]] = defaultdict(dict)
     for way, each in replays.items():
         for problem in (problem for replay in each for problem in replay.problems):
@@ -249,7 +252,10 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
 
 
 def _is_silenced(source: Source, call: ast.expr, line: int) -> bool:
-    """Return True if a test expects the mistake, or the comment is on its line or above its statement."""
+    """Return True if a finding is suppressed by a `weaviate: ignore` comment, or by a test that expects an error.
+
+    The comment may be on the reported line, or on the line above the statement.
+    """
     statement = next(node for node in source.ancestors(call) if isinstance(node, ast.stmt))
     above = source.lines[statement.lineno - 2].lstrip() if statement.lineno > 1 else ""
     is_marked = _SILENCED.search(source.lines[line - 1]) or _SILENCED.match(above)
@@ -271,7 +277,10 @@ def _classes(args: Namespace) -> ServerClasses | None:
 
 
 def _classes_of_file(given: Sequence[JsonObject]) -> ServerClasses:
-    """Return classes on the newest server that has all modules, and whose defaults allow every query."""
+    """Return the classes of a schema file as if they were on the newest server, with all modules enabled.
+
+    Settings that the file omits get permissive defaults, so that they cause no findings.
+    """
     classes: list[JsonObject] = []
     for item in map(checked_class, given):
         defaults = {"vectorizer": _ANY_VECTORIZER} if "vectorConfig" not in item else {}

@@ -32,7 +32,11 @@ _OWN_INPUT = frozenset({"__getattr__", "field_validator", "model_validator", "ro
 
 @dataclass(frozen=True)
 class DeclaredField:
-    """A field. `read_as` and `written_as` are its aliases or its name, and None if it is left out or in doubt."""
+    """A field of a pydantic model, dataclass or attrs class, as declared in the source.
+
+    `read_as` and `written_as` are the field's input and output aliases, or its name if it has no alias. They are None
+    if the field is excluded or its alias can't be determined.
+    """
 
     name: str
     place: str
@@ -40,7 +44,7 @@ class DeclaredField:
     written_as: str | None
     default: ast.expr | None
     inner: Scope | None
-    """The class of its value, or of its items."""
+    """The class of the field's value or of its items, if the project defines that class."""
 
 
 @dataclass
@@ -53,16 +57,16 @@ class DeclaredModel:
     is_pydantic: bool = False
     uses_camel_case: bool = False
     hooks: set[str] = field(default_factory=set[str])
-    """The names of its methods and their decorators."""
+    """The names of the model's methods and of their decorators."""
 
     @property
     def has_own_output(self) -> bool:
-        """True if a method decides what is written."""
+        """True if the model customizes its serialization, for example with `model_dump` or `model_serializer`."""
         return bool(self.hooks & _OWN_OUTPUT)
 
     @property
     def has_own_input(self) -> bool:
-        """True if a method may fill any field."""
+        """True if the model has a validator or a `__getattr__`, which may supply the value of any field."""
         return bool(self.hooks & _OWN_INPUT)
 
     @property
@@ -72,7 +76,7 @@ class DeclaredModel:
 
 
 class DeclaredClasses:
-    """The classes of a project. Each is read once."""
+    """Reads and caches the typed classes and the models (pydantic, dataclass, attrs) in a project's source."""
 
     def __init__(self, types: DeclaredTypes) -> None:
         self._types = types
@@ -80,7 +84,10 @@ class DeclaredClasses:
         self.model = cache(self._model)
 
     def _typed(self, scope: Scope) -> type[wv.Model] | None:
-        """Return a typed class with the names of a generated one. It has no other types than texts."""
+        """Rebuild a generated typed class from its source, or return None if `scope` is not a typed class.
+
+        Only names, references and nested objects are reproduced. All other properties become `Text`.
+        """
         bases: list[ast.expr] = getattr(scope.node, "bases", [])
         if len(bases) != 2 or not re.match(r"wv\.(strict\.)?Model\b", base := ast.unparse(bases[1])):
             return None
@@ -116,11 +123,14 @@ class DeclaredClasses:
         return wv.Text(name)
 
     def beside(self, scope: Scope) -> Iterator[Scope]:
-        """Yield the typed classes in the module of one."""
+        """Yield all typed classes that are defined in the same module as the class `scope`."""
         return (each for each in (scope.parent or scope).children if self.typed(each))
 
     def _model(self, scope: Scope) -> DeclaredModel | None:
-        """Return None for another kind of class, and for one whose bases or names can't be seen."""
+        """Read the fields of a pydantic model, dataclass or attrs class from its source, including inherited fields.
+
+        Return None if `scope` is not a class, or if a base class or the alias generator can't be analyzed.
+        """
         node = scope.node
         model = self._inherited(scope, node) if isinstance(node, ast.ClassDef) else None
         if model is None or not isinstance(node, ast.ClassDef):
@@ -200,7 +210,7 @@ def _text(alias: ast.expr | None, name: str) -> str | None:
 
 
 def _alias_generators(node: ast.ClassDef) -> set[str]:
-    """Return the functions that make the aliases of a model. Settings that are not written out give ""."""
+    """Return the names of the `alias_generator` functions in a pydantic model's config, or {""} if it is computed."""
     settings: list[ast.AST] = [*node.keywords]
     for statement in node.body:
         text = ast.unparse(statement) if isinstance(statement, (ast.Assign, ast.AnnAssign, ast.ClassDef)) else ""

@@ -1,4 +1,4 @@
-"""Find the class of an expression from annotations, constructors and imports. What is in doubt is None."""
+"""Infer the class of an expression from annotations, constructors and imports. Uncertain results are None."""
 
 from __future__ import annotations
 
@@ -27,22 +27,22 @@ _READS = {
 }
 """The resources and methods that read objects, with the position of the class. None stands for a keyword."""
 _KEEPS_NAMES = frozenset({"exclude_defaults", "exclude_none", "exclude_unset", "mode"})
-"""The keywords of `model_dump` after which any field may be there, under its own name."""
+"""The keyword arguments of `model_dump` that neither rename fields nor always exclude a field."""
 
 _PENDING = object()
-"""The value of a name while it is looked up, as on the right of `query = query.with_limit(3)`."""
+"""Marks a name that is still being resolved, as `query` is on the right of `query = query.with_limit(3)`."""
 
 
 @dataclass(frozen=True)
 class Many:
-    """A list or another iterable of objects of a class."""
+    """The inferred type of a list or other iterable whose items are instances of the class `scope`."""
 
     scope: Scope
 
 
 @dataclass(frozen=True)
 class Dump:
-    """The dict that `model_dump` makes of an object of a class."""
+    """The inferred type of the dict that `model_dump` returns for an instance of the class `scope`."""
 
     scope: Scope
 
@@ -56,14 +56,14 @@ class Query:
 
 @dataclass(frozen=True)
 class Alias:
-    """An annotation that has a name: `Body = Annotated[Patch, ...]`."""
+    """A type alias in the checked code, such as `Body = Annotated[Patch, ...]`."""
 
     scope: Scope
     node: ast.expr
 
 
 def last_name(node: ast.expr) -> str:
-    """Return "Field" for `Field`, `pydantic.Field`, `Field(...)` and `Field[...]`."""
+    """Return the unqualified name: "Field" for `Field`, `pydantic.Field`, `Field(...)` and `Field[...]`, or else ""."""
     match node:
         case ast.Call(func=inner) | ast.Subscript(value=inner):
             return last_name(inner)
@@ -74,7 +74,7 @@ def last_name(node: ast.expr) -> str:
 
 
 def argument(call: ast.Call, position: int | None, name: str) -> ast.expr | None:
-    """Return an argument that is given by position or by name."""
+    """Return the node of a call's argument by position or keyword, or None if it is absent or hidden by `*args`."""
     if position is not None and position < len(call.args):
         is_shifted = any(isinstance(each, ast.Starred) for each in call.args[: position + 1])
         return None if is_shifted else call.args[position]
@@ -82,7 +82,7 @@ def argument(call: ast.Call, position: int | None, name: str) -> ast.expr | None
 
 
 def unquoted(node: ast.expr) -> ast.expr:
-    """Return an annotation that is written as a string."""
+    """Parse a quoted annotation such as "list[Card]". Return any other node, or an invalid string, unchanged."""
     if not (isinstance(node, ast.Constant) and isinstance(node.value, str)):
         return node
     try:
@@ -92,7 +92,7 @@ def unquoted(node: ast.expr) -> ast.expr:
 
 
 class DeclaredTypes:
-    """The values of a project's names. A name has one if all places that bind it agree. Each is looked up once."""
+    """Infers and caches the types of a project's names. A name has a type only if all of its bindings agree."""
 
     def __init__(self, project: Project) -> None:
         self._project = project
@@ -100,7 +100,7 @@ class DeclaredTypes:
         self._bindings = cache(_bindings)
 
     def of(self, scope: Scope, node: ast.expr | None) -> object:
-        """Return what an expression is."""
+        """Infer the type of an expression. Return a value such as `Defined`, `Many` or `Dump`, or None if unknown."""
         match node:
             case ast.Name(id=name):
                 return self._name(scope, name)
@@ -121,7 +121,7 @@ class DeclaredTypes:
                 return Alias(scope, node) if isinstance(node, (ast.Subscript, ast.BinOp)) else None
 
     def annotated(self, scope: Scope, node: ast.expr | None) -> object:
-        """Return the value that an annotation describes, apart from None."""
+        """Infer the type of a value from its annotation, ignoring `| None`. Return None if the type is unknown."""
         match node and unquoted(node):
             case ast.BinOp(op=ast.BitOr(), left=left, right=right):
                 options = [each for each in (left, right) if ast.unparse(each) != "None"]
@@ -192,7 +192,7 @@ class DeclaredTypes:
         return self._names[scope, name]
 
     def _bound(self, scope: Scope, node: ast.AST) -> object:
-        """Return the value that a parameter, a definition, an import or a target gives its name."""
+        """Infer the type that a parameter, definition, import or assignment target gives to its name."""
         source = scope.source
         if node in source.scopes:
             return Defined(source.scopes[node])

@@ -1,6 +1,7 @@
 """Compare the fields of models with the typed classes that they are read from or written to.
 
-The rules for names are those of the calls themselves: they get stand-ins with the names of the classes in the source.
+Field names are matched by the same functions that the client uses at run time. These functions get stand-in classes
+that are rebuilt from the source.
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ _WRITES = {
     "import_objects": (0, "objects", 1),
     "update_objects": (1, "changes", 0),
 }
-"""The position and the name of the argument with the objects, and the position of the class."""
+"""For each write method: the position and keyword of its objects argument, and the position of its class argument."""
 
 _Rule: TypeAlias = "Callable[[Any, DeclaredModel, DeclaredField], str | None]"
 
@@ -57,7 +58,10 @@ class _Unread(NamedTuple):
 
 
 class ModelCheck:
-    """Finds the fields that a typed class lacks. `definitions` are the server's classes, if they are known."""
+    """Finds fields of pydantic models, dataclasses and attrs classes that have no property in the typed class.
+
+    `definitions` are the server's class definitions, or None if they are unknown.
+    """
 
     def __init__(self, project: Project, definitions: Mapping[str, JsonObject] | None) -> None:
         self._project, self._definitions = project, definitions
@@ -65,15 +69,15 @@ class ModelCheck:
         self._classes = DeclaredClasses(self._types)
         self._unfilled: list[tuple[Source, ast.Call, _Unread]] = []
         self._filled: set[str] = set()
-        """The places of the fields that some query may fill."""
+        """The source locations of the fields that at least one query may fill."""
         self._validated_from_others: set[str] = set()
-        """The places of the fields that `model_validate` may fill from anything but a typed object."""
+        """The source locations of the fields that `model_validate` may fill from anything but a typed object."""
         self._written: set[ast.AST] = set()
-        """The nodes of the code that is written to typed classes."""
+        """The syntax nodes of the values that the program writes to typed classes."""
         self.skipped: list[str] = []
 
     def problems(self) -> Iterator[tuple[Source, ast.Call, str]]:
-        """Yield each call with what is wrong in it."""
+        """Yield (file, call, message) for each mismatch between a model's fields and a typed class in the project."""
         for path, text in self._project.texts.items():
             if not _MAY_HAVE_USE.search(text):
                 continue
@@ -119,7 +123,10 @@ class ModelCheck:
         yield from self._of_read(source, call, self._unread(kind, model, query.scope, _problem_of_into, set()))
 
     def _of_validation(self, source: Source, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
-        """Check `Card.model_validate(ticket)`. It reads attributes: without `from_attributes`, it always fails."""
+        """Yield a message for each required field that a call like `Card.model_validate(ticket)` can't fill.
+
+        `from_attributes` is assumed, because the call always fails without it.
+        """
         scope = source.scope_of(call)
         result, given = self._types.of(scope, receiver), self._types.of(scope, argument(call, 0, "obj"))
         if not isinstance(result, Defined) or not (model := self._classes.model(result.scope)):
@@ -130,7 +137,7 @@ class ModelCheck:
         yield from self._of_read(source, call, self._unread(kind, model, given.scope, _problem_of_attribute, set()))
 
     def _places_in(self, model: DeclaredModel) -> set[str]:
-        """Return the places of the fields of a model, and of the models in those fields."""
+        """Return the source locations of a model's fields, including the fields of nested models."""
         models = [model]
         for outer in models:  # the list grows while it is read
             inner = (self._classes.model(item.inner) for item in outer.fields.values() if item.inner)
@@ -138,7 +145,7 @@ class ModelCheck:
         return {item.place for each in models for item in each.fields.values()}
 
     def _of_read(self, source: Source, call: ast.Call, unread: Iterable[_Unread]) -> Iterator[str]:
-        """Yield the problems of required fields, and keep those of optional fields until all calls are known."""
+        """Yield the messages for unfilled required fields. Save unfilled optional fields for `_always_none`."""
         for each in unread:
             if each.item.default is None:
                 yield each.message
@@ -183,7 +190,7 @@ class ModelCheck:
     # Writes
 
     def _of_constructor(self, scope: Scope, call: ast.Call) -> Iterator[str]:
-        """Check `Ticket(**body.model_dump())`."""
+        """Yield a message for each field in a call like `Ticket(**body.model_dump())` that the typed class rejects."""
         if not (kind := self._typed(scope, call.func)):
             return
         self._written.add(call)
@@ -237,13 +244,16 @@ class ModelCheck:
             return []
 
     def _nested(self, kind: Any, item: DeclaredField) -> tuple[DeclaredModel, Any] | None:
-        """Return the model in a field that holds a nested object, and the class of that."""
+        """Return the model and the typed nested class for a field that holds a nested object, or else None."""
         found = find_property(kind, item.name) or find_property(kind, item.written_as or "")
         inner, nested = item.inner and self._classes.model(item.inner), getattr(found, "kind", None)
         return (inner, nested) if inner and nested and not inner.has_own_output else None
 
     def _values(self, model: DeclaredModel, kind: Any) -> JsonObject:
-        """Return an object as a dict. An empty list fits every property, and is not left out as None is."""
+        """Return a sample dict with the keys that a model would write, including nested objects.
+
+        Each value is an empty list, which any property accepts. None would be skipped by the check of names.
+        """
         values: JsonObject = {}
         for item in model.fields.values():
             if item.written_as is not None:
@@ -254,7 +264,7 @@ class ModelCheck:
         return values
 
     def _stand_in(self, model: DeclaredModel, kind: Any) -> object:
-        """Return an object with what writes use of a pydantic model."""
+        """Return a fake instance of a pydantic model, with the `model_dump` and `model_fields` that writes use."""
         values, fields = self._values(model, kind), model.fields.values()
 
         def model_dump(*_: object, **__: object) -> JsonObject:
@@ -270,7 +280,7 @@ class ModelCheck:
     def _imported(
         self, row: JsonObject, kind: type[Model], definition: JsonObject | None, scope: Scope, call: ast.Call
     ) -> JsonObject:
-        """Return the properties that an import makes of a row. None are known if an option is computed."""
+        """Return the properties that an import would write for a row, or {} if the options are unknown."""
         options: dict[str | None, Any] = {}
         for keyword in call.keywords:
             node = keyword.value
@@ -340,7 +350,7 @@ def _not_a_property(kind: Any, model: DeclaredModel, item: DeclaredField) -> str
 
 
 def _written_rows(node: ast.expr | None) -> Iterator[JsonObject]:
-    """Yield the dicts that are written out in an argument, except whole objects, which have their own keys."""
+    """Yield a sample row for each dict literal in an argument. Dicts with the key "properties" are skipped."""
     match node:
         case ast.List(elts=items) | ast.Tuple(elts=items):
             yield from (row for item in items for row in _written_rows(item))
@@ -353,7 +363,10 @@ def _written_rows(node: ast.expr | None) -> Iterator[JsonObject]:
 
 
 def _written_keys(node: ast.Dict) -> JsonObject:
-    """Return a dict without its computed keys. An empty list stands for each value but None and a nested dict."""
+    """Return a sample row with the literal string keys of a dict literal.
+
+    None and nested dicts are kept. Every other value becomes an empty list.
+    """
     row: JsonObject = {}
     for key, value in zip(node.keys, node.values, strict=True):
         if isinstance(key, ast.Constant) and isinstance(key.value, str) and key.value != ABOUT:
@@ -363,6 +376,6 @@ def _written_keys(node: ast.Dict) -> JsonObject:
 
 
 def _dumped(model: DeclaredModel) -> list[DeclaredField]:
-    """Return the fields that `model_dump` has under their names, whatever the settings of the model."""
+    """Return the fields that a pydantic model's `model_dump` outputs under their own names, with or without aliases."""
     fields = model.fields.values() if model.is_pydantic and not model.has_own_output else ()
     return [item for item in fields if item.written_as == item.name]

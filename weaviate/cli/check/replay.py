@@ -1,4 +1,4 @@
-"""Replay the calls of a query on the real builder, and collect what it, the translation and the schema check say."""
+"""Replay a query's recorded calls on the real builder, and collect errors from the builder, translation and schema."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ _STEPS_OF_A_CALL = 10
 
 @dataclass(frozen=True)
 class Problem:
-    """A mistake in a call. A conflict is an error that other calls cause, such as a second search."""
+    """A mistake in a builder call. `is_conflict` is True if it clashes with another call, such as a second search."""
 
     step: Step
     message: str
@@ -57,7 +57,10 @@ class Problem:
 
 @dataclass
 class Judge:
-    """Checks whole queries, each text once. `may_have_tenant`: the program gives some client a tenant."""
+    """Validates built queries against the schema and the translation to search messages, and caches the results.
+
+    `may_have_tenant` is True if the program may set a tenant on a client, so a missing tenant is not an error.
+    """
 
     classes: ServerClasses | None = None
     may_have_tenant: bool = False
@@ -65,7 +68,10 @@ class Judge:
     _known: dict[str, tuple[list[str], list[str]]] = field(default_factory=dict[str, Any])
 
     def errors(self, query: Any, *, is_complete: bool) -> list[str]:
-        """Return the errors of a query. If it may have more clauses, only those that no clause can repair."""
+        """Return the error messages for a query.
+
+        If `is_complete` is False, other code may add clauses. Then errors that a clause could fix are left out.
+        """
         text = query.build()
         spend(len(text) // (_STEPS_OF_A_CALL if text in self._known else 1))
         if text not in self._known:
@@ -120,10 +126,11 @@ _STARTS: dict[str, Callable[..., Any]] = {
 
 
 def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
-    """Replay a query. For a class that is a setting, take its default, unless another class fits better.
+    """Replay a query. If its class name is a setting, such as `os.getenv("INDEX", "Note")`, assume the default.
 
-    For unknown properties, the program must name that class. A tenant or a search that the default lacks needs no name:
-    code for any class has such options.
+    If another class gives fewer problems, the class is treated as unknown instead. When all problems are unknown
+    properties, only classes that the program names are compared. Otherwise all classes are compared, because generic
+    code has options, such as a tenant or a search, that the default class may not support.
     """
     start = trace.steps[0]
     given = start.args[0] if start.args else start.keywords.get("class_name")
@@ -166,7 +173,10 @@ def _without_typed_tuple(step: Step) -> Step:
 
 
 class Replay:
-    """The replay of one query on one way. `reasons` say why a part of it was not checked."""
+    """Replays the recorded calls of one query on the real builder, for one execution path.
+
+    `problems` has the mistakes that were found. `reasons` explain why parts of the query could not be checked.
+    """
 
     def __init__(self, trace: Trace, judge: Judge) -> None:
         self.problems: list[Problem] = []
@@ -191,7 +201,7 @@ class Replay:
 
     @property
     def is_whole(self) -> bool:
-        """True if nothing but values is computed."""
+        """True if the whole query was checked: only plain values were unknown, and no class, property or clause."""
         return not self.reasons
 
     def _replay(self, start: Step, steps: Sequence[Step], *, is_complete: bool) -> None:
@@ -220,7 +230,11 @@ class Replay:
             self.problems.append(Problem(step, message))
 
     def _add_cursor_conflict(self, message: str, steps: Sequence[Step]) -> bool:
-        """Return False if the cursor is in a text. Callers may avoid the conflict, as with an offset of 0."""
+        """Record that `with_after` conflicts with a filter, sort or offset. Return False if `with_after` is not called.
+
+        Nothing is recorded if the conflicting argument is unknown, because callers may avoid the conflict, for example
+        with an offset of 0. Without `with_after`, the cursor comes from a raw GraphQL text.
+        """
         name = message.removeprefix(CURSOR_CONFLICT).partition(":")[0]
         cursors = [step for step in steps if step.name == "with_after"]
         given = [value for step in steps if step.name.endswith(name) for value in (*step.args, *step.keywords.values())]
@@ -252,7 +266,10 @@ class Replay:
             self.problems.append(Problem(step, f"{type(builder).__name__} has no method {step.name}{hint}"))
 
     def _replay_several(self, start: Step) -> None:
-        """Check the names of the queries of `multi_get`. The queries are checked where they start."""
+        """Check that the queries in a `multi_get` can be combined, with distinct names.
+
+        The content of each query is checked separately, where the query starts.
+        """
         arguments = [*start.args, *start.keywords.values()]
         given = [item for argument in arguments if is_list_or_tuple(argument) for item in argument]
         traces = [item for item in given if isinstance(item, Trace)]
@@ -267,9 +284,10 @@ class Replay:
                 self.problems.append(Problem(start, str(error)))
 
     def _call(self, method: Callable[..., Any], step: Step, *, may_conflict: bool = True) -> Any:
-        """Return the result of a call with stand-ins, None if it fails or can't be made.
+        """Call a builder method with placeholders for unknown arguments. Return None if it fails or can't be called.
 
-        A computed value may be None, so a call is wrong only if it also fails without some of them.
+        An unknown value may be None at run time, so a problem is recorded only if the call also fails with None in
+        place of some unknown values.
         """
         first = StandIns(self._numbers)
         try:
@@ -330,7 +348,7 @@ class Replay:
 
 
 def _has_operand(where: Any, operand: Any) -> bool:
-    """Return True if a filter repeats another one, so that replacing that one drops nothing."""
+    """Return True if the filter `where` contains the filter `operand` among its operands, at any depth."""
     operands = where.get("operands") if is_object(where) else None
     return is_list_or_tuple(operands) and any(each == operand or _has_operand(each, operand) for each in operands)
 
