@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
     from weaviate.cli.check.declared_types import DeclaredTypes
-    from weaviate.cli.check.project_files import Project, Scope, Source
+    from weaviate.cli.check.project_files import ParsedFile, Project, Scope
 
 _COMPUTED = "*"
 """Stands for the name of a field in code such as `setattr(hit, name, value)`."""
@@ -60,7 +60,7 @@ class AssignedFields:
             return True
         return owner in self._types.ancestors(model) or model in self._types.ancestors(owner)
 
-    def _read(self, source: Source) -> None:
+    def _read(self, source: ParsedFile) -> None:
         for node in source.parents:
             if node not in self._unrelated:
                 self._keys.update(_keys_of(node))
@@ -72,7 +72,7 @@ class AssignedFields:
             except RecursionError:
                 self._assignments.add(_Assignment(None, _COMPUTED))
 
-    def _targets(self, source: Source, node: ast.AST) -> Iterator[tuple[ast.expr | None, str]]:
+    def _targets(self, source: ParsedFile, node: ast.AST) -> Iterator[tuple[ast.expr | None, str]]:
         """Yield the object or class in which a node sets a field, with the name of the field."""
         match node:
             case ast.Attribute(value=target, attr=name, ctx=ast.Store()):

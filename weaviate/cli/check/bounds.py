@@ -26,17 +26,17 @@ class TooMuchWorkError(Exception):
 
 
 @dataclass
-class _Budget:
+class _StepBudget:
     steps: int
 
 
-_BUDGET = ContextVar[_Budget]("budget")
+_BUDGET = ContextVar[_StepBudget]("budget")
 
 
 @contextmanager
 def counting_steps() -> Generator[None]:
     """Start a new budget of `MOST_STEPS` steps for the calls of `spend` inside the `with` block."""
-    token = _BUDGET.set(_Budget(MOST_STEPS))
+    token = _BUDGET.set(_StepBudget(MOST_STEPS))
     try:
         yield
     finally:

@@ -36,12 +36,12 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from weaviate.cli.check.known_values import Trace
-    from weaviate.cli.check.project_files import Source
+    from weaviate.cli.check.project_files import ParsedFile
     from weaviate.cli.check.ways import Way
     from weaviate.types import JsonObject
 
-Place = tuple["Source", ast.Call]
-Finding = tuple["Source", int, str]
+Place = tuple["ParsedFile", ast.Call]
+Finding = tuple["ParsedFile", int, str]
 
 _SILENCED = re.compile(r"#.*\bweaviate: *ignore\b")
 _HAS_OWN_TYPES = re.compile(r"""Client\((?:[^()]|\([^()]*\)){0,2000}\b(?:api|query_types) ?=|validation ?= ?["']off""")
@@ -102,7 +102,7 @@ def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
 class Unchecked:
     """The location of a query that was checked only in part or not at all. `verdict` gives the reason."""
 
-    source: Source
+    source: ParsedFile
     line: int
     verdict: str
 
@@ -130,7 +130,7 @@ class ProjectCheck:
         self._models = ModelCheck(project, judge.classes.definitions if judge.classes else None)
         self._has_own_types = any(map(_HAS_OWN_TYPES.search, project.texts.values()))
         self.findings: set[Finding] = set()
-        self._asking: set[tuple[Source, int]] = set()
+        self._asking: set[tuple[ParsedFile, int]] = set()
         self.counts = Counter[str]()
         self.skipped: list[str] = []
         self.unchecked: list[Unchecked] = []
@@ -172,10 +172,10 @@ class ProjectCheck:
         except RecursionError:
             self.skipped.append(f"{path}: skipped, because it is nested too deeply")
 
-    def _skip(self, source: Source, call: ast.Call, why: str) -> None:
+    def _skip(self, source: ParsedFile, call: ast.Call, why: str) -> None:
         self.skipped.append(f"{source.place(_line_of(call))}: skipped, {why}")
 
-    def _check_query(self, source: Source, call: ast.Call) -> None:
+    def _check_query(self, source: ParsedFile, call: ast.Call) -> None:
         ways = all_ways(Goal(source, call), self._follow)
         if not is_ours(source, call, [trace for way in ways for trace in way.traces]):
             return
@@ -195,7 +195,7 @@ class ProjectCheck:
                 if not is_wrong_on_purpose(source, caller):
                     self._replay(ways := all_ways(Goal(source, call, caller), self._follow, ways))
 
-    def _count(self, source: Source, call: ast.Call, reasons: Sequence[str], *, is_checked: bool) -> None:
+    def _count(self, source: ParsedFile, call: ast.Call, reasons: Sequence[str], *, is_checked: bool) -> None:
         self.counts["not at all" if not is_checked else "in part" if reasons else "whole"] += 1
         if reasons:
             verdict = f"{'checked in part' if is_checked else 'not checked'}: {', '.join(dict.fromkeys(reasons))}"
@@ -251,7 +251,7 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
             yield place, first.message
 
 
-def _is_silenced(source: Source, call: ast.expr, line: int) -> bool:
+def _is_silenced(source: ParsedFile, call: ast.expr, line: int) -> bool:
     """Return True if a finding is suppressed by a `weaviate: ignore` comment, or by a test that expects an error.
 
     The comment may be on the reported line, or on the line above the statement.

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate import classes as wv
-from weaviate.cli.check.declared_types import Alias, Many, argument, last_name, unquoted
+from weaviate.cli.check.declared_types import DeclaredAlias, Many, argument, last_name, unquoted
 from weaviate.cli.check.known_values import Defined
 from weaviate.cli.check.project_files import body_of
 
@@ -171,7 +171,7 @@ class DeclaredClasses:
             return None
         around = scope.parent or scope
         alias = self._types.of(around, hint)
-        parts = [*ast.walk(alias.node if isinstance(alias, Alias) else hint), default]
+        parts = [*ast.walk(alias.node if isinstance(alias, DeclaredAlias) else hint), default]
         options: dict[str | None, ast.expr] = {}
         for call in parts:
             if isinstance(call, ast.Call) and last_name(call) in _SPECIFIERS:

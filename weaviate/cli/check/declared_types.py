@@ -48,14 +48,14 @@ class Dump:
 
 
 @dataclass(frozen=True)
-class Query:
+class DeclaredQuery:
     """A query whose results are objects of a class."""
 
     scope: Scope
 
 
 @dataclass(frozen=True)
-class Alias:
+class DeclaredAlias:
     """A type alias in the checked code, such as `Body = Annotated[Patch, ...]`."""
 
     scope: Scope
@@ -118,7 +118,7 @@ class DeclaredTypes:
             case ast.ListComp(elt=item) | ast.GeneratorExp(elt=item):
                 return _many(self.of(scope, item))
             case _:
-                return Alias(scope, node) if isinstance(node, (ast.Subscript, ast.BinOp)) else None
+                return DeclaredAlias(scope, node) if isinstance(node, (ast.Subscript, ast.BinOp)) else None
 
     def annotated(self, scope: Scope, node: ast.expr | None) -> object:
         """Infer the type of a value from its annotation, ignoring `| None`. Return None if the type is unknown."""
@@ -134,7 +134,7 @@ class DeclaredTypes:
                 return _many(self.annotated(scope, first)) if last_name(outer) in _CONTAINERS and not is_mixed else None
             case plain:
                 found = self.of(scope, plain)
-                return self.annotated(found.scope, found.node) if isinstance(found, Alias) else _instance(found)
+                return self.annotated(found.scope, found.node) if isinstance(found, DeclaredAlias) else _instance(found)
 
     def _result(self, scope: Scope, call: ast.Call) -> object:
         if isinstance(call.func, ast.Attribute):
@@ -142,9 +142,9 @@ class DeclaredTypes:
             if (last_name(call.func.value), name) in _READS:
                 return self._read(scope, call, last_name(call.func.value), name)
             owner = self.of(scope, call.func.value)
-            if isinstance(owner, Query) and name == "into":
+            if isinstance(owner, DeclaredQuery) and name == "into":
                 result_class = _instance(self.of(scope, argument(call, 0, "result_class")))
-                return result_class and Query(result_class.scope)
+                return result_class and DeclaredQuery(result_class.scope)
             if isinstance(owner, Imported):
                 function = self._imported(owner, name)
             elif isinstance(owner, Defined) and name in owner.scope.bound:
@@ -166,7 +166,7 @@ class DeclaredTypes:
         if found is None:
             return None
         if resource == "query":
-            return Query(found.scope)
+            return DeclaredQuery(found.scope)
         is_one_object = method != "iterate" and argument(call, 0, "uuid") is not None
         return found if is_one_object else Many(found.scope)
 
@@ -240,9 +240,9 @@ def _receiver(method: Scope, parameter: ast.AST) -> Defined | None:
 
 
 def _method_result(owner: object, name: str, call: ast.Call) -> object:
-    if isinstance(owner, Query) and name == "do":
+    if isinstance(owner, DeclaredQuery) and name == "do":
         return Many(owner.scope)
-    if isinstance(owner, Query) or owner is _PENDING:
+    if isinstance(owner, DeclaredQuery) or owner is _PENDING:
         return owner if name.startswith("with_") or name in {"and_where", "copy"} else None
     if not isinstance(owner, Defined):
         return None

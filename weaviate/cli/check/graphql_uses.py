@@ -12,7 +12,7 @@ from weaviate.exceptions import GraphQLRequiredError
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from weaviate.cli.check.project_files import Project, Source
+    from weaviate.cli.check.project_files import ParsedFile, Project
 
 MAY_NEED_GRAPHQL = re.compile(r"with_ask|v1/graphql")
 
@@ -28,7 +28,7 @@ _DIRECT_POST = (
 )
 
 
-def graphql_uses(project: Project, source: Source) -> Iterator[tuple[ast.expr, str]]:
+def graphql_uses(project: Project, source: ParsedFile) -> Iterator[tuple[ast.expr, str]]:
     """Yield the node and the message for each use of `with_ask` and each direct use of Weaviate's /v1/graphql URL."""
     for node, parent in source.parents.items():
         match node:
@@ -52,7 +52,7 @@ def _asks(method: ast.Attribute, parent: ast.AST) -> bool:
     return not isinstance(parent, ast.Attribute)
 
 
-def _is_address(source: Source, text: ast.expr) -> bool:
+def _is_address(source: ParsedFile, text: ast.expr) -> bool:
     """Return True if a string with a GraphQL URL may be used for a request.
 
     Return False if the string is only printed, logged, compared, mocked, or declared as a route.
@@ -74,7 +74,7 @@ def _is_address(source: Source, text: ast.expr) -> bool:
     return False
 
 
-def _is_of_weaviate(source: Source, text: ast.expr) -> bool:
+def _is_of_weaviate(source: ParsedFile, text: ast.expr) -> bool:
     """Return True if the code around a /v1/graphql URL shows that it is Weaviate's. Hasura uses the same path."""
     scope = source.scope_of(text)
     if any(map(DOCUMENT.search, scope.strings)):

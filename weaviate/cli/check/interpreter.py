@@ -15,9 +15,9 @@ from typing import TYPE_CHECKING, Any
 from weaviate.cli.check import known_values as values
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import (
+    BuilderCall,
     Defined,
     Imported,
-    Step,
     Trace,
     computed,
     forget,
@@ -396,7 +396,7 @@ class Interpreter:
             keywords[computed()] = computed()
         if query_kind(node) or (isinstance(owner, Trace) and isinstance(function, ast.Attribute)):
             return self._record(
-                owner, Step(name, snapshot(args), snapshot(keywords), (self._frame.scope.source, node)), args
+                owner, BuilderCall(name, snapshot(args), snapshot(keywords), (self._frame.scope.source, node)), args
             )
         result = (
             values.call_method(owner, name, args, keywords) if isinstance(function, ast.Attribute) else NotImplemented
@@ -413,13 +413,13 @@ class Interpreter:
             self._way.needs.setdefault(node, set()).update(result.causes)
         return result
 
-    def _record(self, owner: Any, step: Step, args: list[Any]) -> Any:
+    def _record(self, owner: Any, step: BuilderCall, args: list[Any]) -> Any:
         assert step.place is not None
         if query_kind(step.place[1]):
             trace = Trace([step])
             for inner in values.leaves(args):
                 if isinstance(inner, Trace) and step.name == "multi_get":
-                    inner.steps.append(Step("do", [], {}))
+                    inner.steps.append(BuilderCall("do", [], {}))
         elif step.name == "copy":
             trace = snapshot(owner)
         else:

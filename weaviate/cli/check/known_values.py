@@ -19,7 +19,7 @@ from weaviate.types import is_list, is_list_or_tuple, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
 
-    from weaviate.cli.check.project_files import Scope, Source
+    from weaviate.cli.check.project_files import ParsedFile, Scope
 
 HOLE = "\ue000"
 """The placeholder for an unknown value, or an unknown part of a string. It is a private-use Unicode character."""
@@ -42,7 +42,7 @@ class Computed(str):
 
 
 @dataclass(frozen=True, eq=False)
-class Step:
+class BuilderCall:
     """A recorded call that starts, changes or sends a query, such as `with_limit(3)`.
 
     An empty `name` stands for code that was not evaluated and may have changed the query in any way.
@@ -51,14 +51,14 @@ class Step:
     name: str
     args: list[Any]
     keywords: dict[str, Any]
-    place: tuple[Source, ast.Call] | None = None
+    place: tuple[ParsedFile, ast.Call] | None = None
 
 
 @dataclass(eq=False)
 class Trace:
     """A query builder in the checked program, represented by the list of calls that built it."""
 
-    steps: list[Step] = field(default_factory=list[Step])
+    steps: list[BuilderCall] = field(default_factory=list[BuilderCall])
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ class Defined:
 class Imported:
     """A reference to an imported module, or to a name in the module. The module's file is read only when needed."""
 
-    importer: Source
+    importer: ParsedFile
     module: str
     level: int = 0
     name: str | None = None
@@ -160,7 +160,7 @@ def forget(value: Any, cause: Cause) -> None:
     """Mark the content of lists, dicts and queries as unknown, in place, because unevaluated code may change them."""
     spend()
     if isinstance(value, Trace):
-        value.steps.append(Step("", [computed(cause=cause)], {}))
+        value.steps.append(BuilderCall("", [computed(cause=cause)], {}))
     elif is_list_or_tuple(value) or is_object(value):
         for item in [*(value.values() if is_object(value) else value)]:
             forget(item, cause)

@@ -19,7 +19,7 @@ from weaviate.classes.result_classes import Field, source_by_name
 from weaviate.classes.row_names import names_in_python, unknown_fields
 from weaviate.cli.check.assigned_fields import AssignedFields
 from weaviate.cli.check.declared_classes import DeclaredClasses
-from weaviate.cli.check.declared_types import DeclaredTypes, Dump, Many, Query, argument, last_name
+from weaviate.cli.check.declared_types import DeclaredQuery, DeclaredTypes, Dump, Many, argument, last_name
 from weaviate.cli.check.known_values import Defined
 from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.record import Model
     from weaviate.cli.check.declared_classes import DeclaredField, DeclaredModel
-    from weaviate.cli.check.project_files import Project, Scope, Source
+    from weaviate.cli.check.project_files import ParsedFile, Project, Scope
     from weaviate.files.sources import FileOptions
     from weaviate.types import JsonObject
 
@@ -67,7 +67,7 @@ class ModelCheck:
         self._project, self._definitions = project, definitions
         self._types = DeclaredTypes(project)
         self._classes = DeclaredClasses(self._types)
-        self._unfilled: list[tuple[Source, ast.Call, _Unread]] = []
+        self._unfilled: list[tuple[ParsedFile, ast.Call, _Unread]] = []
         self._filled: set[str] = set()
         """The source locations of the fields that at least one query may fill."""
         self._validated_from_others: set[str] = set()
@@ -76,7 +76,7 @@ class ModelCheck:
         """The syntax nodes of the values that the program writes to typed classes."""
         self.skipped: list[str] = []
 
-    def problems(self) -> Iterator[tuple[Source, ast.Call, str]]:
+    def problems(self) -> Iterator[tuple[ParsedFile, ast.Call, str]]:
         """Yield (file, call, message) for each mismatch between a model's fields and a typed class in the project."""
         for path, text in self._project.texts.items():
             if not _MAY_HAVE_USE.search(text):
@@ -89,12 +89,12 @@ class ModelCheck:
                     self.skipped.append(f"{source.place(call.lineno)}: skipped, because it is nested too deeply")
         yield from self._always_none()
 
-    def typed_class_name(self, source: Source, call: ast.Call) -> str | None:
+    def typed_class_name(self, source: ParsedFile, call: ast.Call) -> str | None:
         """Return the server's name for the first argument of a call, or None if that is not a typed class."""
         kind = self._typed(source.scope_of(call), argument(call, 0, "class_name"))
         return None if kind is None else kind.__collection__
 
-    def _of_call(self, source: Source, call: ast.Call) -> Iterator[str]:
+    def _of_call(self, source: ParsedFile, call: ast.Call) -> Iterator[str]:
         name = last_name(call)
         if isinstance(call.func, ast.Attribute) and name == "into":
             yield from self._of_into(source, call, call.func.value)
@@ -112,17 +112,17 @@ class ModelCheck:
 
     # Reads
 
-    def _of_into(self, source: Source, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
+    def _of_into(self, source: ParsedFile, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
         scope = source.scope_of(call)
         query, result = self._types.of(scope, receiver), self._types.of(scope, argument(call, 0, "result_class"))
         if not isinstance(result, Defined) or not (model := self._classes.model(result.scope)):
             return
-        if not isinstance(query, Query) or not (kind := self._classes.typed(query.scope)):
+        if not isinstance(query, DeclaredQuery) or not (kind := self._classes.typed(query.scope)):
             self._filled.update(item.place for item in model.fields.values())
             return
         yield from self._of_read(source, call, self._unread(kind, model, query.scope, _problem_of_into, set()))
 
-    def _of_validation(self, source: Source, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
+    def _of_validation(self, source: ParsedFile, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
         """Yield a message for each required field that a call like `Card.model_validate(ticket)` can't fill.
 
         `from_attributes` is assumed, because the call always fails without it.
@@ -144,7 +144,7 @@ class ModelCheck:
             models += [each for each in inner if each and each not in models]
         return {item.place for each in models for item in each.fields.values()}
 
-    def _of_read(self, source: Source, call: ast.Call, unread: Iterable[_Unread]) -> Iterator[str]:
+    def _of_read(self, source: ParsedFile, call: ast.Call, unread: Iterable[_Unread]) -> Iterator[str]:
         """Yield the messages for unfilled required fields. Save unfilled optional fields for `_always_none`."""
         for each in unread:
             if each.item.default is None:
@@ -152,7 +152,7 @@ class ModelCheck:
             elif ast.unparse(each.item.default) == "None" and not each.owner.has_own_input:
                 self._unfilled.append((source, call, each))
 
-    def _always_none(self) -> Iterator[tuple[Source, ast.Call, str]]:
+    def _always_none(self) -> Iterator[tuple[ParsedFile, ast.Call, str]]:
         """Yield the optional fields that no typed class fills, and that the program does not set."""
         unfilled = [entry for entry in self._unfilled if entry[2].item.place not in self._filled]
         if not unfilled:

@@ -47,7 +47,7 @@ class Scope:
     A name is a variable, or an attribute of `self` or `cls`, which is written as ".name".
     """
 
-    source: Source
+    source: ParsedFile
     node: ast.AST
     parent: Scope | None
     changes: dict[str, set[ast.AST]] = field(default_factory=lambda: defaultdict(set))
@@ -86,7 +86,7 @@ class Scope:
         return [node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)]
 
 
-class Source:
+class ParsedFile:
     """A parsed file. The cells of a notebook form one module."""
 
     def __init__(self, path: Path, cells: dict[int, str]) -> None:
@@ -242,8 +242,8 @@ class Project:
     def __init__(self, paths: Sequence[Path]) -> None:
         self.unreadable: list[str] = []
         self._cells: dict[Path, dict[int, str]] = {}
-        self._sources: dict[str, Source] = {}
-        self._modules: dict[tuple[Path, str, int], Source | None] = {}
+        self._sources: dict[str, ParsedFile] = {}
+        self._modules: dict[tuple[Path, str, int], ParsedFile | None] = {}
         self.texts: dict[Path, str] = {}
         self.subclasses = cache(self._subclasses)
         found = (path for given in paths for path in _files(given, lambda error: self._skip(error.filename, error)))
@@ -259,20 +259,20 @@ class Project:
     def _skip(self, path: object, error: Exception) -> None:
         self.unreadable.append(f"{path}: skipped, because it can't be read: {error}")
 
-    def source(self, path: Path, *, keep: bool = True) -> Source:
+    def source(self, path: Path, *, keep: bool = True) -> ParsedFile:
         """Return a parsed file, and cache it if `keep` is True.
 
         Raises `UnreadableError` if the file is not in `texts` and can't be read.
         """
         key = os.path.realpath(path)
-        source = self._sources.get(key) or Source(path, self._cells.get(path) or _read_cells(path))
+        source = self._sources.get(key) or ParsedFile(path, self._cells.get(path) or _read_cells(path))
         if path in self.texts:
             source.path = path
         if keep:
             self._sources[key] = source
         return source
 
-    def module(self, name: str, level: int, importer: Source) -> Source | None:
+    def module(self, name: str, level: int, importer: ParsedFile) -> ParsedFile | None:
         """Resolve an import to a parsed file, or return None if the module is not part of the project.
 
         `level` is the number of leading dots of a relative import.

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.cli.check.known_values import Trace
-    from weaviate.cli.check.project_files import Source
+    from weaviate.cli.check.project_files import ParsedFile
 
 SENDS = frozenset({"ast", "build", "do"})
 """The methods that end a query."""
@@ -38,7 +38,7 @@ def query_kind(call: ast.Call) -> str | None:
             return None
 
 
-def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
+def is_ours(source: ParsedFile, call: ast.Call, traces: Sequence[Trace]) -> bool:
     """Return True if a call that looks like a query belongs to the Weaviate client and not to another library.
 
     The evidence is the call's arguments, its receiver, and the methods that are called on its result.
@@ -60,7 +60,7 @@ def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
     return receiver.endswith(".query") and _is_client(source, receiver.removesuffix(".query"))
 
 
-def _chained(source: Source, node: ast.AST) -> set[str]:
+def _chained(source: ParsedFile, node: ast.AST) -> set[str]:
     """Return the names of the attributes and methods that are chained after a call, such as {"with_limit", "do"}."""
     parent = source.parents[node]
     if isinstance(parent, ast.Attribute):
@@ -76,7 +76,7 @@ def is_clause(name: str) -> bool:
     return "_" in name.strip("_") and (hasattr(GetBuilder, name) or hasattr(AggregateBuilder, name))
 
 
-def _is_client(source: Source, expression: str) -> bool:
+def _is_client(source: ParsedFile, expression: str) -> bool:
     name = expression.rpartition(".")[2]
     is_model = re.fullmatch(r"[A-Z][a-z]\w*", name)  # SQLAlchemy's `WeaviateSource.query`
     if "weaviate" in expression.lower() and not is_model:
@@ -85,7 +85,7 @@ def _is_client(source: Source, expression: str) -> bool:
     return source.mentions("(?i)weaviate") and (name.strip("_") == "client" or source.mentions(made))
 
 
-def is_wrong_on_purpose(source: Source, call: ast.expr) -> bool:
+def is_wrong_on_purpose(source: ParsedFile, call: ast.expr) -> bool:
     """Return True for a call in a test that expects an error or a warning."""
     items = [item for node in source.ancestors(call) if isinstance(node, ast.With) for item in node.items]
     return any(re.match(r"[\w.]*(raises|warns|assertRaises|assertWarns)", ast.unparse(item)) for item in items)

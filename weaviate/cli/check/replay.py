@@ -14,7 +14,7 @@ from graphql import GraphQLError
 from weaviate._core.arguments import class_name_of
 from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.bounds import spend
-from weaviate.cli.check.known_values import Step, Trace, computed, is_known, is_unknown
+from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
 from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
@@ -50,7 +50,7 @@ _STEPS_OF_A_CALL = 10
 class Problem:
     """A mistake in a builder call. `is_conflict` is True if it clashes with another call, such as a second search."""
 
-    step: Step
+    step: BuilderCall
     message: str
     is_conflict: bool = False
 
@@ -160,11 +160,13 @@ def for_typed_class(trace: Trace, name: str) -> Trace:
     start, *clauses = trace.steps
     steps = [_without_typed_tuple(step) for step in clauses]
     if start.name == "get":
-        return Trace([Step("get", [name, computed()], {}, start.place), *steps])
-    return Trace([Step("aggregate", [name], {}, start.place), Step("with_fields", [computed()], {}), *steps])
+        return Trace([BuilderCall("get", [name, computed()], {}, start.place), *steps])
+    return Trace(
+        [BuilderCall("aggregate", [name], {}, start.place), BuilderCall("with_fields", [computed()], {}), *steps]
+    )
 
 
-def _without_typed_tuple(step: Step) -> Step:
+def _without_typed_tuple(step: BuilderCall) -> BuilderCall:
     """Treat a tuple of typed additional values as computed. A query by name takes only a tuple of two dicts."""
     given = step.args[0] if step.name == "with_additional" and len(step.args) == 1 else None
     if is_list_or_tuple(given) and isinstance(given, tuple) and any(map(is_unknown, given)):
@@ -190,7 +192,7 @@ class Replay:
             return
         if start.name == "delete_objects":
             keywords = {key: value for key, value in start.keywords.items() if key in {"class_name", "where"}}
-            start = Step(start.name, start.args[:2], keywords, start.place)
+            start = BuilderCall(start.name, start.args[:2], keywords, start.place)
         # A builder that was sent, or given to unknown code, is used again with new clauses: each use is one query.
         ends = [index for index, step in enumerate(steps) if step.name in SENDS or not step.name]
         for first, end in zip([0, *(index + 1 for index in ends)], [*ends, len(steps)], strict=True):
@@ -204,7 +206,7 @@ class Replay:
         """True if the whole query was checked: only plain values were unknown, and no class, property or clause."""
         return not self.reasons
 
-    def _replay(self, start: Step, steps: Sequence[Step], *, is_complete: bool) -> None:
+    def _replay(self, start: BuilderCall, steps: Sequence[BuilderCall], *, is_complete: bool) -> None:
         builder = self._call(_STARTS[start.name], start)
         if builder is None:
             return
@@ -229,7 +231,7 @@ class Replay:
             step = next((step for step, state in states if message in self._errors(state, is_complete=True)), start)
             self.problems.append(Problem(step, message))
 
-    def _add_cursor_conflict(self, message: str, steps: Sequence[Step]) -> bool:
+    def _add_cursor_conflict(self, message: str, steps: Sequence[BuilderCall]) -> bool:
         """Record that `with_after` conflicts with a filter, sort or offset. Return False if `with_after` is not called.
 
         Nothing is recorded if the conflicting argument is unknown, because callers may avoid the conflict, for example
@@ -256,7 +258,7 @@ class Replay:
             errors = [error for error in errors if _ABOUT_A_NAME.search(error) or "needs the GraphQL API" in error]
         return [error for error in errors if not ABOUT_STAND_IN.search(error)]
 
-    def _unknown_method(self, builder: Any, step: Step) -> None:
+    def _unknown_method(self, builder: Any, step: BuilderCall) -> None:
         from weaviate.classes.queries import TypedAggregate, TypedGet
 
         self.reasons.append(f"{step.name} is not followed")
@@ -265,7 +267,7 @@ class Replay:
             hint = did_you_mean(step.name, [name for name in dir(builder) if name[0] != "_"])
             self.problems.append(Problem(step, f"{type(builder).__name__} has no method {step.name}{hint}"))
 
-    def _replay_several(self, start: Step) -> None:
+    def _replay_several(self, start: BuilderCall) -> None:
         """Check that the queries in a `multi_get` can be combined, with distinct names.
 
         The content of each query is checked separately, where the query starts.
@@ -273,7 +275,7 @@ class Replay:
         arguments = [*start.args, *start.keywords.values()]
         given = [item for argument in arguments if is_list_or_tuple(argument) for item in argument]
         traces = [item for item in given if isinstance(item, Trace)]
-        parts = [Replay(Trace([*trace.steps, Step("do", [], {})]), self._judge) for trace in traces]
+        parts = [Replay(Trace([*trace.steps, BuilderCall("do", [], {})]), self._judge) for trace in traces]
         self.is_checked = bool(parts)
         if not parts or len(parts) < len(given) or not all(part.is_whole for part in parts):
             self.reasons.append("its queries are not written out")
@@ -283,7 +285,7 @@ class Replay:
             except _ERRORS as error:
                 self.problems.append(Problem(start, str(error)))
 
-    def _call(self, method: Callable[..., Any], step: Step, *, may_conflict: bool = True) -> Any:
+    def _call(self, method: Callable[..., Any], step: BuilderCall, *, may_conflict: bool = True) -> Any:
         """Call a builder method with placeholders for unknown arguments. Return None if it fails or can't be called.
 
         An unknown value may be None at run time, so a problem is recorded only if the call also fails with None in
@@ -315,7 +317,7 @@ class Replay:
             self.reasons.append(f"an argument of {step.name} is computed")
         return None
 
-    def _attempt(self, method: Callable[..., Any], step: Step, stand_ins: StandIns) -> Any:
+    def _attempt(self, method: Callable[..., Any], step: BuilderCall, stand_ins: StandIns) -> Any:
         if not is_known([*step.keywords]) or (step.name == "raw" and any(map(is_unknown, step.args))):
             raise NoStandInError
         spend(_STEPS_OF_A_CALL)

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 
     from weaviate.cli.check.known_values import Cause, Trace
-    from weaviate.cli.check.project_files import Source
+    from weaviate.cli.check.project_files import ParsedFile
 
 Branch: TypeAlias = "tuple[Hashable, bool]"
 """One side of a condition: the key of the condition, and its result."""
@@ -38,7 +38,7 @@ class Goal:
     given.
     """
 
-    source: Source
+    source: ParsedFile
     call: ast.Call
     caller: ast.Call | None = None
     for_tests: set[Cause] = field(default_factory=set["Cause"])
