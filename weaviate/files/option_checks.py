@@ -22,8 +22,10 @@ def check_options_apply(plan: ImportPlan) -> list[Note]:
     Returns notes for the cases that may be intended, such as a named key that no dict has had so far.
     """
     source = plan.source
-    if source.has_cells or source.has_failed_rows:  # failed rows are imported with the options of their first file
+    if source.has_failed_rows:  # failed rows are imported with the options of their first file
         return []
+    if source.has_cells:
+        return _notes_on_header(plan)
     options = plan.request.options
     if lines := options.get("skip_lines"):
         text = f"skipping {lines} lines works only for CSV and Excel files. Remove the rows from the source, and use"
@@ -31,6 +33,22 @@ def check_options_apply(plan: ImportPlan) -> list[Note]:
     _check_rows_key(plan)
     _check_key_and_vector_paths(plan)
     return _check_named_columns(plan) + _notes_on_detect_types(plan)
+
+
+def _notes_on_header(plan: ImportPlan) -> list[Note]:
+    """Return a note if the first row of a CSV or Excel file has a name of `columns`, and so looks like a header.
+
+    A misspelled name in `columns` makes the import assume that the file has no header.
+    """
+    names = plan.request.options.get("columns") or ()
+    first_cells = [str(column.first) for column in plan.columns.values() if column.first is not None]
+    if set(map(name_key, names)).isdisjoint(map(name_key, first_cells)):
+        return []
+    text = (
+        f"the line with {', '.join(first_cells)} looks like a header, but it is imported as a row. To choose from a "
+        "header, give only names that it has. To replace a header with the names in columns, skip it"
+    )
+    return [Note(text, "skip_lines", (plan.request.options.get("skip_lines") or 0) + 1)]
 
 
 def _check_rows_key(plan: ImportPlan) -> None:
@@ -89,7 +107,7 @@ def _check_named_columns(plan: ImportPlan) -> list[Note]:
         may_go_on = source.is_cut and plan.request.patches
         if has_all_columns or (selects_nothing and not may_go_on):
             raise FileError(_describe_missing(plan, "columns", unknown[0]))
-        notes += [Note(_describe_missing(plan, "columns", name)) for name in unknown]
+    notes += [Note(_describe_missing(plan, "columns", name)) for name in unknown]
 
     for name in (*roles.renamed, *roles.dropped):
         is_present = name in present or (source.is_file and name_key(name) in known)

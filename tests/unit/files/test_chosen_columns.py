@@ -274,6 +274,23 @@ def test_dicts_may_lack_a_named_key_which_is_logged(books, caplog):
     assert "no column 'salry'" in caplog.text
 
 
+@pytest.mark.parametrize("kind", ["csv", "xlsx"])
+def test_a_header_that_a_misspelled_choice_turns_into_a_row_is_logged(books, kind, caplog):
+    books.load(source(books, kind, PEOPLE), columns=["name", "team", "salary"])
+    assert "looks like a header" not in caplog.text
+
+    books.load(source(books, kind, PEOPLE), columns=["name", "team", "salry"])
+    assert "the line with name, team, salary looks like a header" in caplog.text
+
+
+@pytest.mark.parametrize("kind", TYPED)
+def test_an_unknown_name_beside_all_columns_is_logged(books, kind, caplog):
+    books.load(source(books, kind, PEOPLE), columns=["name", "team", "salary", "nickname"])
+
+    assert properties(books) == PEOPLE
+    assert "no column 'nickname'" in caplog.text
+
+
 @pytest.mark.parametrize("kind", TYPED)
 def test_a_misspelled_choice_does_not_replace_objects_with_empty_ones(books, kind):
     rows = [{"id": ID, "name": "Ada"}]
