@@ -1,1 +1,5 @@
-"""Turns files, tables and dicts into objects. `row_import` is the start: sources yield rows, and a plan maps them."""
+"""Turns files, tables and dicts into objects.
+
+Start reading at `row_import`: a source yields rows, and an import plan maps their columns to properties, the uuid and
+vectors.
+"""

@@ -143,7 +143,7 @@ async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
 
 
 async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
-    """Do the same as `_end_round` with asyncio."""
+    """Send the cross-references of the rows queued so far, await all requests, and count the results."""
     remaining = run.queue.linked_rows()
     while linked := await _call_with_spool(run, lambda: next(remaining, None)):
         await engine.wait_for_room()
@@ -184,7 +184,10 @@ def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
 
 
 async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
-    """Do the same as `start_rows` with asyncio. Steps that may block run in a thread."""
+    """Prepare an import with asyncio: open the source, look up the class, survey the columns, and extend the schema.
+
+    `ask` runs a flow, which sends requests to the server. Steps that may block run in a thread.
+    """
     await _call(rows.open, in_thread=_reads_files(rows))
     await ask(rows.find_class())
     may_block = _reads_files(rows) or not rows.source.is_stream or bool(rows.request.options)
@@ -215,7 +218,10 @@ def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | No
 async def read_rows_async(
     rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]], size: int | None
 ) -> AsyncIterator[ReadPart]:
-    """Do the same as `read_rows` with asyncio."""
+    """Yield all rows converted to objects, in chunks, for asyncio callers that don't use a batch engine.
+
+    `ask` runs a flow, and `size` is the batch size. This is the async version of `read_rows`.
+    """
     try:
         async for part in _async_parts(rows, size):
             if rows.feed(part):

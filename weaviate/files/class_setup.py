@@ -33,9 +33,9 @@ _NOT_ALLOWED_STATUSES = frozenset({403, 404, 405})
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
     """Create the class and the properties that an import needs, then update the plan with the server's definition.
 
-    Nothing is created if auto-schema can do the job. If auto-schema is off, only what the user asked for is created:
-    detected types, or the class of an export. If the server does not permit the change, `say` gets a note and the
-    import continues.
+    Nothing is created if auto-schema would create the right schema. If auto-schema is off, the schema is changed only
+    in two cases: data types are detected (for an Excel file, or with `detect_types`), or the source is an export whose
+    class is missing. If the server does not permit the change, `say` gets a note and the import continues.
     """
     new = plan.new_properties()
     definitions = {name: target.definition for name, target in new.items() if target.definition}

@@ -31,9 +31,10 @@ class ContentUuids:
         self.hashed_names = hashed_names(properties, is_file=self._is_file)
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
-        """Return the dict to hash for a row: the converted `values` for a file, and the given values otherwise.
+        """Return the dict to hash for a row.
 
-        `is_converted`: False if `values` is known to have the same values as the row.
+        For a file, the dict has the converted `values`. For other sources, it has the property values as the user gave
+        them in `row`. `is_converted` is False if `values` is known to have the same values as `row`.
         """
         content = values
         if is_converted and not self._is_file:

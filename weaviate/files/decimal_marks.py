@@ -19,8 +19,8 @@ class DecimalMarks:
     """The decimal mark of each column of an import or an update.
 
     The user's option `given` comes first, then the column's own cells, then the other columns. If none of these
-    decides, an import assumes a point in the cases where earlier releases did. An update is stricter, because it
-    overwrites stored values.
+    decides, an import reads the point in 1.200 as a decimal point, as earlier releases of this client did, unless the
+    source suggests decimal commas. An update needs more evidence, because it overwrites stored values.
 
     `notes` has, by column, the notes that say how an ambiguous number was read. Reading rows can add more notes.
     """

@@ -250,7 +250,10 @@ def _reader(
 
 
 def _sampled_rows(lines: list[str], separator: str, *, has_quotes: bool = True) -> list[Line]:
-    """Parse sampled lines into line numbers and cells. A full sample loses its last row, which may be incomplete."""
+    """Parse the first lines of a file into rows, each with its line number and its cells.
+
+    If `lines` reaches the limit `_SAMPLED_LINES`, the last row is left out, because it may continue in later lines.
+    """
     reader = _reader(lines, separator, has_quotes=has_quotes)
     rows: list[Line] = []
     line = 1

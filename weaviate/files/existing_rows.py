@@ -84,7 +84,10 @@ def repeat_uuid(uuid: str, earlier: int) -> str:
 
 
 class OlderUuids:
-    """Finds objects that are stored under another uuid than their row gets today, as after an earlier release."""
+    """Finds objects that are stored under another uuid than their row gets today.
+
+    For example, an earlier release of this client may have derived a different uuid from the same row.
+    """
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
         self._look_up = look_up
@@ -95,7 +98,8 @@ class OlderUuids:
     def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
         """Change the uuid of each row, in place, to an older uuid under which its object is already stored.
 
-        Each part comes with the candidate uuids of its rows, by position. A row keeps its uuid if that exists too.
+        Each item of `parts` is a chunk of rows, with the candidate uuids of these rows by position. A row is not
+        changed if an object is also stored under the row's current uuid.
         """
         rows = [(read, position, uuids) for read, older in parts for position, uuids in older.items()]
         existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])

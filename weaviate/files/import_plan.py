@@ -132,7 +132,10 @@ class ImportPlan:
         return ColumnNames(names, self.properties, roles, self.edits.found_paths, is_file=self.source.is_file)
 
     def _has_moved_values(self, name: str) -> bool:
-        """Return True if a path has moved a nested value out of this column."""
+        """Return True if a nested value of this column has become a column of its own.
+
+        That happens when an option names a dotted path, such as `payload.city` for the column `payload`.
+        """
         return any(path.startswith(f"{name}.") for path in self.edits.found_paths)
 
     def survey(self) -> None:
@@ -189,7 +192,12 @@ class ImportPlan:
         self.targets = {name: self._find_targets(name) for name in self.columns}
 
     def _strings_of(self, name: str) -> CellSurvey | None:
-        """Return the survey of a column's strings if they may be parsed as other types, and otherwise None."""
+        """Return the survey of a column's strings if they are candidates for parsing as other types, or else None.
+
+        A vector column or an excluded column is never a candidate. In CSV and Excel files, the other data columns are.
+        In other sources, a column is a candidate only if its property is numeric, and this import has not inferred that
+        type.
+        """
         column = self.columns[name]
         if self.names.is_excluded(name):
             return None
@@ -336,8 +344,9 @@ class ImportPlan:
     def _is_unused_key(self, name: str) -> bool:
         """Return True if an update must not store this key or `id` column as a property.
 
-        An update adds a property for a key only in an upsert, and adds `sourceId` only if it creates the class.
-        An `id` that is not the key is also left out where `sourceId` can't hold it, so that its row does not fail.
+        * A key column gets a new property only in an upsert.
+        * The property `sourceId`, which stores a column `id`, is added only if the update creates the class.
+        * An `id` that is not the key is left out if `sourceId` can't hold it, so that its row does not fail.
         """
         column = self.columns[name]
         target = self.names.property_of(name)
@@ -422,9 +431,10 @@ class ImportPlan:
             raise FileError(f"{text}. Name the column", "rename", {name: "name"})
 
     def _has_database_nulls(self, cells: Collection[CellSurvey]) -> bool:
-        r"""Return True if the cell \N means null also in text columns, as it does in database dumps.
+        r"""Return True if the cell \N means null in text columns too, as it does in database dumps.
 
-        In a file that looks like an export of this client, \N is a string, unless a column of another type has it too.
+        That is the default for CSV files. The exception is a file that looks like an export of this client, and has \N
+        only in text columns. There, \N is a string.
         """
         if not (cells and self.source.has_cells) or self.source.is_sheet or self.request.options.get("null") == "":
             return False

@@ -134,7 +134,7 @@ class ReplacedRows:
     """Counts the rows that are overwritten by a later row with the same uuid.
 
     It collects hashes and compares them at the end, which takes a fifth of the time of a `UuidCounter`. If several
-    imports work on the same data, it uses their `shared` counter instead.
+    imports work on the same data, as the write tasks of Ray do, it uses their `shared` counter instead.
     """
 
     def __init__(self, shared: UuidCounter | None) -> None:

@@ -72,7 +72,11 @@ class KeySpellings:
             self._say(note_on_unread(error))
 
     def unseen_uuid(self) -> str | None:
-        """Return a uuid that a sampled object would have under another spelling, or None if there is only one."""
+        """Return a uuid that a sampled object would have under another spelling of its key or its class name.
+
+        Examples of other spellings are 101.0 for the key 101, and an alias of the class. Returns None if no sampled
+        object has more than one possible uuid.
+        """
         for uuid, key in self.sample:
             candidates = self._derived(key, self._forms)
             if len(candidates) > 1:
@@ -82,7 +86,10 @@ class KeySpellings:
         return None
 
     def keep_seen(self) -> None:
-        """Drop the spellings that no sampled object uses, to save requests if uuids can't be looked up in bulk."""
+        """Keep only the spellings of class name and key (101 or 101.0) that give the uuid of a sampled object.
+
+        That saves requests if uuids can't be looked up in bulk. If the sample is empty, all spellings are kept.
+        """
         if self.sample:
             self._forms = [
                 form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)

@@ -1,6 +1,7 @@
-"""Computes the uuids that earlier releases gave to a row with `uuid="content"`, where they read the row differently.
+"""Computes the uuids that earlier releases of this client gave to a row with `uuid="content"`.
 
-An import looks these uuids up. If the class has one of them, the row replaces that object and creates no duplicate.
+These uuids differ from today's uuid where a release read the row differently. An import looks these uuids up. If the
+class has one of them, the row replaces that object and creates no duplicate.
 """
 
 from __future__ import annotations
@@ -74,9 +75,11 @@ class LegacyUuids:
                 yield content | nulls
 
     def _older_contents_of_cells(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
-        r"""Yield two contents for a CSV or Excel row that has \N, or a cell that earlier releases read differently.
+        r"""Yield the two dicts that earlier releases of this client may have hashed for a CSV or Excel row.
 
-        The first has \N as a string, as in 0.2.0. The second leaves these cells out, as in 0.3.0.
+        Yields nothing unless the row has the cell \N, or a cell that these releases read differently. Both dicts have
+        the cells as they were read then. The first keeps \N as a string, as in 0.2.0. The second leaves the \N cells
+        out, as in 0.3.0.
         """
         cells = self._source.older_cells(row)
         if cells or DATABASE_NULL in row.values():
@@ -87,7 +90,12 @@ class LegacyUuids:
             yield {name: value for name, value in older.items() if value != DATABASE_NULL}
 
     def _content_without_options(self, row: JsonObject, original: JsonObject, content: JsonObject) -> JsonObject:
-        """Return the dict that 0.5.0 and earlier hashed. They ignored `columns`, `null` and paths for this source."""
+        """Return the dict that this client hashed for a row in 0.5.0 and earlier.
+
+        For sources other than CSV and Excel, these releases ignored the options `columns` and `null`, and dotted paths
+        to nested values. `original` is the row as the source has it, and `row` is the row after `null` and the paths
+        were applied.
+        """
         plan = self._plan
         edited = [name for name, value in original.items() if row.get(name) is not value]
         moved = {self._properties.get(path) for path in plan.edits.found_paths}

@@ -245,11 +245,11 @@ _MAX_WAIT_SECONDS = 0.1
 
 
 class RowGroups:
-    """Collects objects that arrive one at a time into parts.
+    """Collects objects that arrive one at a time into parts, which are chunks of consecutive rows.
 
-    A row is only buffered if it is a copy, because a generator or a function may reuse the same dict or array for its
-    next row. Any other row ends its part. A part also ends where a batch is full. The user's `uuid` and `vector`
-    functions are called before the next object is read.
+    A generator or a function may reuse the same dict or array for its next row. So a row stays buffered only if this
+    class has copied it. A row that was not copied is the last row of its part. A part also ends where a batch is full.
+    The user's `uuid` and `vector` functions are called before the next object is read.
     """
 
     def __init__(self, row_of: Callable[[Any], Any], request: ImportRequest, batch_size: int | None) -> None:
@@ -296,7 +296,10 @@ class RowGroups:
         return not has_room or monotonic() > self._deadline
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
-        """Copy a row like `_copy_of_row`, and add its size to the part's in the same pass. Returns None on failure."""
+        """Return a copy of a dict row, and add its size to the count of buffered bytes in the same pass.
+
+        Returns None if the row has a value that `_copy_of_row` can't copy.
+        """
         row = item.copy()
         size = 0
         for name, value in item.items():

@@ -203,9 +203,10 @@ class DelimitedSource(CellSource):
 
 
 def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collection[str]) -> Layout:
-    """Return the layout of a CSV file.
+    """Return the layout of a CSV file: its separator, its header and the lines to skip.
 
-    If the file has no header that contains the names in the option `columns`, the option names the file's columns.
+    If the detected header contains the names in the option `columns`, that header is used. Otherwise, a given `columns`
+    is taken as the names of the columns of a file without a header.
     """
     if columns := options.get("columns"):
         with suppress(FileError), file.open(in_advance=True) as text:

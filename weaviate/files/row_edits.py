@@ -40,7 +40,7 @@ class RowEdits:
         self.is_needed = bool(self.paths or self._null)
 
     def has_path_into(self, column: str) -> bool:
-        """Return True if a path takes a nested value out of this column."""
+        """Return True if an option names a dotted path into this column, such as `payload.city` for `payload`."""
         return any(path.startswith(f"{column}.") for path in self.paths)
 
     def edit_row(self, row: JsonObject) -> JsonObject:

@@ -229,7 +229,7 @@ class RowImport:
         return self.source.parts(size, self.main.plan.vector_columns().values())
 
     def feed(self, part: Part) -> bool:
-        """Convert a part, or buffer it if it has new columns or needs a lookup.
+        """Convert a part (a chunk of rows) to objects, or buffer it if it has new columns or needs a lookup.
 
         Returns True if the caller must run `settle` before feeding the next part.
         """
@@ -258,7 +258,10 @@ class RowImport:
 
     @property
     def _is_streamed_update(self) -> bool:
-        """Return True for an update from a stream, whose rows are looked up at once instead of being buffered."""
+        """Return True for an update from a source that can be read only once, such as a generator.
+
+        The rows of such an update are looked up without waiting for more rows.
+        """
         return self.request.patches and self.source.is_stream
 
     def _is_due(self, part: Part) -> bool:
@@ -283,8 +286,9 @@ class RowImport:
     def settle(self, *, is_last: bool = False) -> Flow[None]:
         """Process the buffered rows and move them to `ready`: plan new columns, and look up existing objects.
 
-        The first rows of a stream into a new class stay buffered once, so that types are inferred from more rows.
-        `is_last` says that no more rows will come.
+        There is one exception. If a stream is imported into a new class, the first call leaves the rows buffered, so
+        that types are inferred from more rows. `is_last` says that no more rows will come, so the rows are always
+        processed.
         """
         if self._unplanned:
             first = self._unplanned[0]
@@ -386,7 +390,10 @@ class RowImport:
         destination.follow_plan()
 
     def _prepare_class(self, destination: Destination) -> Flow[None]:
-        """Report the notes about the plan, and create the class and the properties that it needs, if allowed."""
+        """Report the notes about the plan, and create the class and the properties that the plan needs.
+
+        Nothing is created in a dry run, or in an update whose rows must fail if they have an unknown property.
+        """
         plan = destination.plan
         for note in notes_of(plan):
             self.say(note)
@@ -512,7 +519,10 @@ class RowImport:
 
 
 def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:
-    """Return an entry with the vector `compute(item)`. If the function raises a row error, the entry fails."""
+    """Return a row's entry (properties, uuid, vector) with the vector `compute(item)`.
+
+    If `compute` raises one of `ROW_ERRORS`, the returned entry has the exception, so that only this row fails.
+    """
     values, uuid, _ = entry
     try:
         return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))

@@ -80,7 +80,11 @@ class RowQueue:
 
     @property
     def is_full(self) -> bool:
-        """Return True if the round should end, because it has many rows with cross-references or many failures."""
+        """Return True if the queued rows should be completed now, by sending their references and counting results.
+
+        That is the case after `LINKED_ROWS` rows with cross-references. With `on_failure`, it is also the case after
+        `_MAX_FAILURES` failures. With tenants, the result is always False.
+        """
         has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MAX_FAILURES
         return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
 
@@ -178,7 +182,10 @@ class RowQueue:
                 yield some
 
     def add_references(self, rows: list[LinkedRow]) -> None:
-        """Queue the cross-references of these rows. Skips rows that are already done or replaced by a later row."""
+        """Queue the cross-references of these rows.
+
+        Skips a row if its references were already queued, or if a later row has the same uuid.
+        """
         for row in rows:
             if row.position > self._linked_until and self._is_latest(row):
                 name, tenant, uuid = row.key

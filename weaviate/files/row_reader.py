@@ -31,7 +31,9 @@ Entry: TypeAlias = "tuple[Any, str, Any]"
 
 
 class RowReader:
-    """Reads rows into entries. `ValueReader` converts their values, and `RowUuids` chooses their uuids.
+    """Reads each row into an entry, which is a tuple of its properties, its uuid and its vector.
+
+    `ValueReader` converts the values, and `RowUuids` chooses the uuids.
 
     `plan`: a plan whose `decide` has been called.
     `inferred`: the properties whose data types this import has inferred. Their values are checked, not converted.
@@ -59,7 +61,10 @@ class RowReader:
         self._allows_fast_paths = has_required_columns and not has_extra_steps
 
     def read(self, part: Part) -> list[Entry]:
-        """Return an entry for each row. A row that can't be read gets an entry with its exception."""
+        """Return a tuple of properties, uuid and vector for each row.
+
+        A row that can't be read has its exception in place of the properties.
+        """
         if part.types:
             entries_of_table = self._read_unconverted_table(part.rows, part.types)
             if entries_of_table:
@@ -84,9 +89,9 @@ class RowReader:
     def _read_unconverted_table(
         self, rows: list[JsonObject], types: Mapping[str, Collection[Any]]
     ) -> list[Entry] | None:
-        """Return the entries for rows of a table by a fast path, or None if any value may need a conversion.
+        """Return (properties, uuid, vector) for each row of a table, by a fast path that converts no values.
 
-        `types`: the Python types of the values in each column.
+        Returns None if any value may need a conversion. `types`: the Python types of the values in each column.
         """
         key = self.values.uuid_column
         vector = self.vector_columns.get("")
@@ -108,7 +113,10 @@ class RowReader:
         return list(zip(properties, uuids or self.uuids.random, vectors, strict=False))
 
     def _read_row(self, row: JsonObject, part: Part, position: int) -> Entry:
-        """Return the entry for the row at `position` in `part`. Raises one of `ROW_ERRORS` if the row is invalid."""
+        """Return the properties, the uuid and the vector of the row at `position` in `part`.
+
+        Raises one of `ROW_ERRORS` if the row is invalid.
+        """
         for argument, name in self._required:
             if name not in row:
                 raise ValueError(f"{argument}={name!r} is not a key of the object, which has {', '.join(row)}")
@@ -153,7 +161,8 @@ class RowReader:
     def converts(self, name: str, value: Any) -> bool:
         """Return True if the plan stores this value of a column, or leaves the column out as the user asked.
 
-        Returns False for an `id`, and for a value that gives no property, such as "" or "NA" for a number.
+        Returns False for a column that is only the uuid. Also returns False if the value can't be converted, or if it
+        is read as empty, such as "" or "NA" for a number.
         """
         if name not in self.properties:
             return name in self.vector_columns.values() or self._plan.names.is_excluded(name)

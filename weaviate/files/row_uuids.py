@@ -84,9 +84,10 @@ class RowUuids:
         return assigned
 
     def for_blank_key(self, position: int) -> str:
-        """Return a random uuid for a row without a key, and record the row if it should have had one.
+        """Return a random uuid for a row without a key.
 
-        Raises `ValueError` in an update and with `if_exists="skip"`.
+        If the import takes its uuids from a column, a function or the content, `position` is added to `keyless`. Raises
+        `ValueError` in an update, and in an import with `if_exists="skip"`, because both need a key.
         """
         uuid = self.random_or_raise()
         if self.has_key:

@@ -157,7 +157,8 @@ def find_sheet_header(
 ) -> Header:
     """Return the header of a sheet.
 
-    If the sheet has no header that contains the names in `columns`, then `columns` names the sheet's columns.
+    If the detected header contains the names in `columns`, that header is returned. Otherwise, a given `columns` is
+    taken as the names of the columns of a sheet without a header.
     """
     if columns:
         with suppress(FileError):

@@ -204,7 +204,8 @@ class Changes:
     def _check_names(self, properties: JsonObject, *, is_closed: bool) -> None:
         """Report properties that the class lacks, because auto-schema would add a misspelled name permanently.
 
-        With `is_closed`, raise `ValueError` instead. An unknown nested property raises only with `validation="schema"`.
+        With `is_closed`, an unknown top-level property raises `ValueError` instead. An unknown nested property raises
+        only if `validation="schema"` is set in addition.
         """
         if self._definition is None or self._plan.creates_class:
             return

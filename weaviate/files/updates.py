@@ -281,7 +281,7 @@ class _Update:
 
     @property
     def is_full(self) -> bool:
-        """True if so many changes are queued that the caller must wait for a lane before it adds more."""
+        """True if so many changes are queued that the caller must wait for some to be sent before it adds more."""
         room = 1 if self._is_first else 4 * _TURN * len(self._lanes)
         return (self._waiting >= room or self._waiting_bytes >= _WAITING_BYTES) and not self.is_stopped
 
@@ -321,7 +321,7 @@ class _Update:
         self.total = (yield from self.matches.count()) if is_shown(arguments.progress) else None
 
     def add(self, item: ReadPart | str) -> int:
-        """Queue the changes for some rows, or for the uuid of one match.
+        """Queue the changes for a chunk of rows, or for the uuid of one object that the filter matches.
 
         Returns the number of objects that are already finished because they need no request.
         """
@@ -408,7 +408,10 @@ class _Update:
                 return is_created
 
     def end_turn(self, lane: _Lane, _result: None, error: BaseException | None) -> int:
-        """Count the results of a lane's turn, and start the next turns. Return the number of finished objects."""
+        """Count the results of the changes that a lane has just sent, and start sending more changes.
+
+        A lane is a queue of changes that are sent in order. Returns the number of finished objects.
+        """
         lane.is_sending = False
         self._is_first = False
         done = self._count(lane)
@@ -421,7 +424,7 @@ class _Update:
         return done
 
     def _count(self, lane: _Lane) -> int:
-        """Remove the finished changes from a lane, record their outcomes, and return their number.
+        """Remove the finished changes from the queue `lane`, record their outcomes, and return their number.
 
         Stops the update if the failures show that the remaining objects would fail too.
         """

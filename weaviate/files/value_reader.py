@@ -95,7 +95,10 @@ class ValueReader:
         return values
 
     def may_have_converted(self) -> bool:
-        """Return False if all values that were read so far were stored as they are, under their columns' names."""
+        """Return True if any value read so far may have been converted, or stored under another name than its column's.
+
+        False means that all values were stored as they are, under their columns' names.
+        """
         return len(self._steps) > len(self._unchanged)
 
     def has_passed_through(self, name: str, kind: type, target: str) -> bool:
@@ -153,7 +156,8 @@ class ValueReader:
     def _checked_values(self, name: str, target: Target, kind: type, as_text: Reader | None) -> Reader | None:
         """Return a function that raises for values that don't fit the inferred data type of a property.
 
-        The function applies `as_text` first. If no value can be a misfit, `as_text` itself is returned.
+        `as_text` converts a value to a string, and is None if no conversion is needed. The returned function applies
+        `as_text` first. If the values need no check, `as_text` itself is returned.
         """
         column = self._plan.columns[name]
         keeps_digits = self._is_file or column.is_key

@@ -94,7 +94,11 @@ class ValueType:
             self.add([example])
 
     def _add_numpy(self, python_type: type, values: Sequence[Any], parents: frozenset[int]) -> None:
-        """Add numpy values as Python values. After the first ten, only objects and strings are inspected."""
+        """Add numpy values to the type inference, converted to Python values.
+
+        After the first ten values, only those with an object or string dtype are added. Datetimes and timedeltas are
+        skipped.
+        """
         sample = [*values[:10], *(value for value in values[10:] if value.dtype.kind in "OU")]
         plain = [value.tolist() for value in sample if value.dtype.kind not in "mM"]
         self.add([value for value in plain if type(value) is not python_type], parents)

@@ -126,8 +126,8 @@ def can_change_in_place(
 ) -> Flow[tuple[bool, tuple[str, ...]]]:
     """Ask whether the server can give a class the wanted property indexes without a copy. Changes nothing.
 
-    Returns the answer, and notes to show in the plan. If the caller lacks the permission to ask, the answer is True,
-    with a note.
+    Returns the answer, and notes to show in the plan. If the user lacks the permission to update the class, the server
+    does not reveal whether it can build an index in place. The answer is then True, with a note.
     """
     name = stored["class"]
     if version < _FIRST_VERSION:

@@ -101,9 +101,10 @@ class CopyOrder:
         return f"{self.copy}_migration_alias"
 
     def marked(self, definition: JsonObject) -> JsonObject:
-        """Return the definition of the copy or the successor, with the marks that show that a migration created it.
+        """Return the definition of the copy or the final class, with the marks that show that a migration created it.
 
-        The class gets an alias mark only for an alias that a migration creates or has created, never for a user's
+        A mark is a word in the class's `stopwords.removals`. The copy gets a mark that identifies this migration. A
+        class behind an alias gets a mark that names the alias, but only if a migration creates or has created that
         alias.
         """
         name = definition["class"]
@@ -115,7 +116,10 @@ class CopyOrder:
         return with_marks(definition, marks)
 
     def is_copy(self, definition: JsonObject | None) -> bool:
-        """Return True if a class definition has the mark that identifies it as the copy of this order."""
+        """Return True if a class definition has the mark that identifies it as the copy of this order.
+
+        The mark is a word that the migration stores in the copy's `stopwords.removals`.
+        """
         return definition is not None and copy_mark(self.request, self.copy) in marks_of(definition)
 
 
@@ -298,6 +302,9 @@ class CheckpointKeeper:
 def _missing_identity(stored: JsonObject) -> JsonObject:
     """Return the update that adds the successor's identity to a checkpoint, or {} if no update is needed or possible.
 
+    The successor is the class that has the objects in the end. Its identity is a value that distinguishes it from a
+    later class with the same name.
+
     An earlier version of this client may have filled the successor without storing an identity. The successor had its
     objects when the checkpoint was last written, so that timestamp can serve as the identity. The next write of the
     checkpoint overwrites the timestamp, so that write has to store it.
@@ -313,7 +320,11 @@ def _missing_identity(stored: JsonObject) -> JsonObject:
 
 
 def has_own_identity(state: Checkpoint) -> bool:
-    """Return True if the run that filled the successor stored its identity, and no later run had to infer it."""
+    """Return True if the checkpoint has an identity that was stored by the run that filled the new class.
+
+    The identity is a list of shard names or a timestamp, which distinguishes the new class from a later class with the
+    same name. Returns False if the identity is missing, or if a later run inferred it.
+    """
     return bool(state.refilled_shards) and _INFERRED not in (state.refilled_shards or ())
 
 

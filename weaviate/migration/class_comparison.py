@@ -160,11 +160,15 @@ class _ClassComparer:
         return settings if name is None else settings | {"objectTtlConfig": ttl | {"deleteOn": name}}
 
     def _in_place_since(self, *version: int) -> Cost:
-        """Return the cost of a change that servers can make in place in `version` and later."""
+        """Return the cost "call" (a change in place) if the server is `version` or later, and otherwise "copy"."""
         return "call" if self._version >= version else "copy"
 
     def _wrong_renames(self) -> Iterator[str]:
-        """Yield an obstacle for each rename whose old or new property does not exist."""
+        """Yield an error text for each rename that can't be made.
+
+        A rename can't be made if the wanted class lacks the new name, or if the stored class has neither the old nor
+        the new name.
+        """
         for old, name in self._wanted.renames.items():
             new = ".".join([*old.split(".")[:-1], name])
             is_unnamed_vector = old == "vector" and UNNAMED in vectors_by_name(self._stored)
@@ -281,7 +285,11 @@ class _ClassComparer:
         return _has_index(new) and not settings.get("indexNullState") and not needs_length
 
     def _property_cost(self, path: _Path, _old: Any, _new: Any, *, in_place: bool) -> Cost:
-        """Return the cost of changing a property setting. Also record a module whose input this change affects."""
+        """Return the cost of changing the property setting at `path`: "call" for a change in place, or "copy".
+
+        For a setting in `moduleConfig`, also record that the input of its module changes. `in_place` is True if the
+        server can change the property's indexes in place.
+        """
         if in_place and path[0] in _PROPERTY_INDEXES:
             return "call"
         if path[0] == "moduleConfig":

@@ -71,10 +71,10 @@ class ClassRefill:
                 yield from self._fill_tenant(tenant, advance)
 
     def compare(self) -> Flow[None]:
-        """Compare the refilled class with the copy, after repairing its replicas.
+        """Repair the replicas of the recreated and refilled class, then compare that class with the copy.
 
         If other programs made writes that the refill may have lost or undone, they are recorded in the checkpoint. The
-        gate then keeps the copy.
+        cleanup then keeps the copy, unless the user accepts the risk "writers".
         """
         target = yield from self._read_target()
         writes = Writes()
@@ -179,7 +179,11 @@ class ClassRefill:
             advance(len(page))
 
     def _save_position(self, target: ObjectAccess, page: Collection[str]) -> Flow[None]:
-        """Save the cursor after a page. The first pages of a multi-tenant class also update the class's identity."""
+        """Save the cursor of the refill in the checkpoint, after the objects with the uuids `page` were written.
+
+        For the first `_IDENTIFYING_PAGES` pages of a multi-tenant class, also save the latest creation time of these
+        objects. That time distinguishes the class from a later class with the same name.
+        """
         identity = self._keeper.state.refilled_shards
         self._pages += 1
         is_due = target.tenant is not None and self._pages <= _IDENTIFYING_PAGES

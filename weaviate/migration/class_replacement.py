@@ -95,10 +95,10 @@ class ClassReplacement:
         return self._condition in {"writable", "read-only"}
 
     def upgrade_checkpoint(self) -> Flow[None]:
-        """Upgrade a checkpoint of version 0.3.0 to the current format.
+        """Upgrade a checkpoint that version 0.3.0 of this client wrote to the current format.
 
-        That version did not mark its copies. The class with the copy's name gets the mark if it is recognized as the
-        copy.
+        A copy now has a mark, which is a word in its definition that identifies the migration. Version 0.3.0 stored no
+        marks. The class with the copy's name gets the mark if `is_unmarked_copy` recognizes it as the copy.
         """
         order = self.order
         state = self._keeper.state
@@ -115,7 +115,8 @@ class ClassReplacement:
     def copy(self) -> Flow[None]:
         """Copy the objects while the source stays writable.
 
-        Catch-up rounds follow until a round finds few changes, or no longer halves the number of changes.
+        Further rounds copy what other programs changed in the meantime. They end when a round finds at most
+        `_FEW_CHANGES` changes, or more than half as many as the previous round.
         """
         order = self.order
         mirror = self._mirror
@@ -139,14 +140,18 @@ class ClassReplacement:
                 break
 
     def look_for_writers(self) -> Flow[None]:
-        """Watch the writable source before a refill, and raise `MigrationError` for writes that a refill could lose."""
+        """Watch the source for `_WATCH_SECONDS`, and raise `MigrationError` for writes that a refill could lose.
+
+        A refill deletes the class, creates it again, and fills it from the copy. This method does nothing if no refill
+        is planned, in local mode, or if the user accepts the risk "writers".
+        """
         if self.order.refills and self._watches:
             yield Pause(_WATCH_SECONDS)
             yield from self._mirror.catch_up("look for writers")
             yield from self._gate.check_writers(self._mirror)
 
     def freeze(self) -> Flow[None]:
-        """Make the source read-only, and synchronize the copy until the gate has verified that both are equal."""
+        """Make the source read-only, and synchronize the copy until `Gate.prove` has verified that both are equal."""
         repairs = 0
         is_in_process = self._connection.is_in_process
         for number in range(_ROUNDS):
@@ -169,9 +174,10 @@ class ClassReplacement:
         raise self._unstable_source_error()
 
     def switch(self) -> Flow[None]:
-        """Take the read-only source out of use, give its name to the successor, and refill the successor if needed.
+        """Take the read-only source out of use, and give its name to the class with the new definition.
 
-        After an error, calling this method again resumes the switch.
+        The name becomes an alias of the copy. If the order has `refills`, the name becomes a new class instead, which
+        is filled from the copy. After an error, calling this method again resumes the switch.
         """
         if self.is_in_use:
             yield from self._switch.check_collection_limit()
@@ -204,7 +210,10 @@ class ClassReplacement:
         raise self._unstable_source_error()
 
     def finish_switch(self) -> Flow[None]:
-        """Complete a switch whose source is out of use: give the successor its name, and refill it if needed."""
+        """Complete a switch whose source is out of use, so that the name leads to the class with the new definition.
+
+        If the order has `refills`, this method also fills the recreated class from the copy.
+        """
         self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
         if self._keeper.state.phase == "switch":
             yield from self._switch.finish()
@@ -216,10 +225,13 @@ class ClassReplacement:
         self.is_switched = True
 
     def clean_up(self) -> Flow[None]:
-        """Delete the leftover class and the checkpoint, and give the successor the source's shard and tenant statuses.
+        """Delete the leftover class and the checkpoint, and give the new class the source's shard and tenant statuses.
 
-        The leftover class is the old class behind an alias, or the copy after a refill. Raises `MigrationError` if the
-        gate keeps that class, or if writes of other programs may have been lost.
+        After a switch to an alias, the leftover is the old class, which is kept with the option `keep_old`. After a
+        class was recreated and refilled, the leftover is the copy.
+
+        Raises `MigrationError` if the leftover can't be deleted safely, or if writes of other programs may have been
+        lost.
         """
         order = self.order
         inventory = yield from read_inventory(self._version)
@@ -251,7 +263,11 @@ class ClassReplacement:
             )
 
     def release(self) -> Flow[None]:
-        """Restore the original statuses of the source: make its shards writable, and deactivate activated tenants."""
+        """Restore the original statuses of the source's shards and tenants.
+
+        Shards that the migration made read-only become writable. Tenants that it activated are deactivated, in both the
+        source and the copy.
+        """
         yield from self._allow_writes()
         if self._keeper.state.inactive_tenants:
             yield from self._deactivate_tenants(self.order.source)
@@ -431,7 +447,11 @@ class ClassReplacement:
         yield from shard_states.wait_until_ready(successor)
 
     def _keep_old_class(self, old: JsonObject) -> Flow[None]:
-        """Restore the shard and tenant statuses of a kept old class, and remove its marks if it is writable."""
+        """Restore the shard and tenant statuses of an old class that is kept after its alias has moved to the copy.
+
+        If the old class has an alias mark (a word that a migration stored in its definition), its marks are removed.
+        They stay if the class had read-only shards at the start of the migration.
+        """
         yield from self._set_shards("READY")
         if marked_alias(old) and not self._keeper.state.read_only_shards:
             yield from schema_calls.update_class(with_marks(old, ()))

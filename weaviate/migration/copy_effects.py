@@ -122,7 +122,7 @@ def _alias_effects(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterato
 
 
 def _refill_effects(order: CopyOrder, seconds: int) -> Iterator[str]:
-    """Yield the warnings for a refill that is estimated to take `seconds`."""
+    """Yield the warnings for a class that is deleted, created again, and refilled from its copy in about `seconds`."""
     yield (
         f"{order.name} is deleted, created again and filled from the copy. For up to about {_duration(seconds)}, "
         "queries, updates and references miss the objects that are not back yet."

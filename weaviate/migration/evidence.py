@@ -1,4 +1,4 @@
-"""Read-only comparisons that the gate runs before it deletes anything."""
+"""Read-only comparisons that a migration runs before it deletes a class, to prove that no data is lost."""
 
 from __future__ import annotations
 
@@ -63,8 +63,8 @@ def identify(definition: JsonObject) -> Flow[list[str]]:
     """Return an identity that distinguishes a class from any later class with the same name and definition.
 
     Without tenants, the identity is the list of shard names, which are random. With tenants, it is a timestamp at which
-    the class already had objects, or an empty list if the class has no objects. A mark can't serve as the identity,
-    because a mark is part of the definition.
+    the class already had objects, or an empty list if the class has no objects. Nothing in the definition can serve as
+    the identity, because a later class can be created from the same definition.
     """
     if not has_tenants(definition):
         return sorted((yield from schema_calls.read_shards(definition["class"])))
@@ -75,7 +75,10 @@ def identify(definition: JsonObject) -> Flow[list[str]]:
 
 
 def identify_by(objects: Collection[JsonObject]) -> list[str]:
-    """Return the identity of a multi-tenant class with these objects: their latest creation time, or [] for none."""
+    """Return a list with the latest creation time of these objects, or [] if there are no objects.
+
+    That time distinguishes their multi-tenant class from a later class with the same name.
+    """
     return [f"{FILLED_AT}{max(item['creationTimeUnix'] for item in objects)}"] if objects else []
 
 
@@ -155,11 +158,16 @@ def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Fl
 
 
 def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
-    """Return True if a newer version of an object in the successor is accepted in place of an equal object.
+    """Return True if a newer version of an object in `successor` is accepted in place of an equal object.
 
-    The successor must have the planned settings. It must also be the class that the migration filled (`is_filled`),
-    unless the run that filled it stored no identity to check. The reason is that a class which someone has replaced and
-    filled from other data also has only newer objects.
+    `successor` is the class that has the migrated objects in the end. Two conditions must hold:
+
+    * The class has the planned settings.
+    * The class is known to be the class that the migration filled (`is_filled`). This condition is waived if the run
+      that filled the class stored nothing to recognize it by.
+
+    The second condition exists because a class that someone has replaced and filled from other data also has only newer
+    objects.
     """
     return (is_filled or not has_own_identity(state)) and not unplanned_settings(state.order, successor)
 
@@ -197,11 +205,14 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
 
 
 def is_unmarked_copy(order: CopyOrder, inventory: Inventory, *, is_switched: bool) -> Flow[bool]:
-    """Return True if the class with the copy's name is the copy that version 0.3.0 created, which has no mark.
+    """Return True if the class with the copy's name is the copy that version 0.3.0 of this client created.
 
-    The class must have the planned properties and types. Before the switch, its objects are checked too. An object that
-    the source lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than
-    the objects that both classes share.
+    Later versions recognize their copy by a mark in its definition, but 0.3.0 stored no mark. The class must have the
+    planned properties and types.
+
+    While the source is still in use (`is_switched` is False), the objects are checked too. An object that the source
+    lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than the objects
+    that both classes share.
     """
     copy = inventory.classes[order.copy]
     found = mismatches(order.definition, copy)

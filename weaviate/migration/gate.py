@@ -69,8 +69,9 @@ class Gate:
     def check_classes(self) -> Flow[JsonObject]:
         """Raise `MigrationError` unless the source and the copy are still as planned. Return the copy's definition.
 
-        The source must be in use and unchanged. The copy must have this migration's mark and the planned settings. No
-        class may refer to a source whose class name will disappear.
+        The source must be in use and unchanged. The copy must have the planned settings, and the mark in its definition
+        that identifies this migration. If the objects move to a class with another name, no class may have a
+        cross-reference to the source.
         """
         order = self._order
         inventory = yield from self._checked_inventory()
@@ -91,7 +92,8 @@ class Gate:
     def check_writers(self, mirror: Mirror) -> Flow[None]:
         """Raise `MigrationError` if a refill is planned, and other programs made writes that it could lose or undo.
 
-        The check is skipped if the user accepts "writers".
+        A refill deletes the class, creates it again, and fills it from the copy. The check is skipped if the user
+        passed "writers" in `accept`.
         """
         if not self._order.refills or "writers" in self._accept:
             return
@@ -104,8 +106,8 @@ class Gate:
     def prove(self, mirror: Mirror, replicas: Replicas, *, is_alone: bool) -> Flow[bool]:
         """Verify that the source is read-only and equal to its copy on all replicas. If so, allow its deletion.
 
-        Returns True if the gate is now open, and False if the caller should try again. `is_alone` is True if no other
-        program can reach the source, which then does not have to be read-only.
+        Returns True if the source may now be deleted, and False if the caller should try again. `is_alone` is True if
+        no other program can reach the source, which then does not have to be read-only.
         """
         self._is_open = False
         self._is_alone = is_alone
@@ -164,8 +166,9 @@ class Gate:
         expect(response, f"Remove tenants of class {name}", 200)
 
     def discard_copy(self) -> Flow[None]:
-        """Delete the copy of an abandoned migration. A class without this migration's mark is not deleted.
+        """Delete the copy of an abandoned migration.
 
+        A class with the copy's name is deleted only if its definition has the mark that identifies this migration.
         Raises `MigrationError` if the source is no longer in use, because the copy may then have the only data.
         """
         order = self._order
@@ -288,7 +291,11 @@ class Gate:
             yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, inventory: Inventory) -> JsonObject:
-        """Return the definition of the copy. Raises `MigrationError` if it is missing or lacks the migration's mark."""
+        """Return the definition of the copy.
+
+        Raises `MigrationError` if the class is missing, or if its definition lacks the mark that shows that this
+        migration created it.
+        """
         name = self._order.copy
         if not self._order.is_copy(inventory.classes.get(name)):
             raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")

@@ -37,7 +37,7 @@ _SETTLE_SECONDS = 0.05
 
 
 class NameSwitch:
-    """Switches a name from the source to its successor."""
+    """Switches a class name from the old class (the source) to the class that replaces it (the successor)."""
 
     def __init__(self, keeper: CheckpointKeeper, gate: Gate, replicas: Replicas, version: tuple[int, ...]) -> None:
         self._keeper = keeper
@@ -79,9 +79,10 @@ class NameSwitch:
             yield from schema_calls.move_alias(order.name, order.copy)
 
     def finish(self) -> Flow[None]:
-        """Retry until the successor has the name, then move all other aliases of the source to the successor.
+        """Retry until the name leads to the new class, then move all other aliases of the source to the new class.
 
-        A stray class that has taken the name is merged into the copy and deleted.
+        If another program has created a class under the name in the meantime, its objects are written to the copy, and
+        that class is deleted.
         """
         order = self._order
         rejection = None
@@ -154,9 +155,10 @@ class NameSwitch:
         return order.name in inventory.classes
 
     def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Flow[None]:
-        """Save the objects of a stray class in the copy, then delete the stray class.
+        """Save the objects of the class `stray` in the copy, then delete `stray`.
 
-        `is_hidden` is True if an alias has the same name as the stray class.
+        `stray` is a class that another program created under the migrated name, usually by auto-schema, while the name
+        was free. `is_hidden` is True if an alias has the same name as `stray`.
         """
         name = self._order.name
         if is_hidden:  # the name leads to the copy, so the stray class is read through a temporary alias
@@ -171,9 +173,10 @@ class NameSwitch:
             yield from self._replace(delete, copy)
 
     def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
-        """Make a stray class read-only, and write its objects to the copy.
+        """Make the class `stray` read-only, and write its objects to the copy.
 
-        Returns the definition of the copy, and the objects of the stray class by uuid.
+        `stray` is a class that another program created under the migrated name while the name was free. Returns the
+        definition of the copy, and the objects of `stray` by uuid.
         """
         order = self._order
         vectors = vectors_by_name(stray).keys()
@@ -209,7 +212,10 @@ class NameSwitch:
             rescued = objects
 
     def _stop_writes(self, stray: JsonObject) -> Flow[list[str]]:
-        """Make a stray class read-only, wait until the server reports that status, and return its shard names."""
+        """Make the class `stray` read-only, wait until the server reports that status, and return its shard names.
+
+        `stray` is a class that another program created under the migrated name while the name was free.
+        """
         for _ in range(_ATTEMPTS):
             shards = yield from schema_calls.read_shards(stray["class"])
             if set(shards.values()) == {"READONLY"}:
@@ -222,7 +228,10 @@ class NameSwitch:
         )
 
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
-        """Convert objects of a stray class and write them to the copy. Return the reason for each uuid that failed."""
+        """Convert objects of the class `stray` and write them to the copy. Return the reason for each uuid that failed.
+
+        `stray` is a class that another program created under the migrated name while the name was free.
+        """
         order = self._order
         target = ObjectAccess(copy, None)
         converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)

@@ -183,10 +183,10 @@ class _Execution:
             yield from patience.retry_any_error(self._switch)
 
     def _switch(self) -> Flow[None]:
-        """Freeze and verify all copied classes, then switch them one by one. Interrupted switches are finished first.
+        """Make all source classes read-only and verify their copies, then switch each name to its new class in turn.
 
-        After a server error, the classes that are not switched yet are made writable again while the caller waits to
-        retry.
+        Interrupted switches are finished first. After a server error, the classes that are not switched yet are made
+        writable again while the caller waits to retry.
         """
         in_use = [each for each in self._unfinished.values() if each.is_in_use]
         try:
@@ -287,7 +287,10 @@ class _Execution:
             raise MigrationError(". ".join(kept))
 
     def _stop(self) -> Flow[None]:
-        """Restore the statuses of all unfinished classes. An error is raised only after all classes were tried."""
+        """Restore the shard and tenant statuses of each class whose migration is unfinished and not yet switched.
+
+        An error is raised only after all classes were tried.
+        """
         errors: list[Exception] = []
         for replacement in self._unfinished.values():
             try:

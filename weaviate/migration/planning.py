@@ -411,8 +411,11 @@ class RoleAccess:
     def reason_to_keep(self, source: str, successor: str, *, has_alias: bool) -> str | None:
         """Return the reason why the class must keep the name `source`, or None if its objects can move to `successor`.
 
-        A move is unsafe if a role would lose access, or if the caller can't see everything that may name the class.
-        `has_alias` is True if programs already use the class through an alias.
+        A move to the class `successor` is unsafe in each of these cases:
+
+        * A role would lose access.
+        * The caller lacks the permission to read all classes and aliases, some of which could lead to `source`.
+        * The caller can't read all roles, and programs don't use the class through an alias yet (`has_alias` is False).
         """
         if not self.own:
             return None
