@@ -44,7 +44,10 @@ class Parser(CommandParser):
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run a command. Returns 0 if everything was stored, 1 if something failed, 2 if the arguments are wrong."""
+    """Run a command, and return its exit status: 0 for success, 1 for a failure, 2 for wrong arguments.
+
+    `check` and `schema diff` return 1 if they find something, and 2 for any error. Ctrl-C gives 130.
+    """
     escape_unknown_characters()
     given = sys.argv[1:] if arguments is None else arguments
     parser = Parser(prog=_program(), description="Move the objects of a Weaviate server, and check queries.")
@@ -82,7 +85,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _program() -> str:
-    """Return the name of the command. weaviate-cli may have replaced the script `weaviate`."""
+    """Return the command's name for help and error messages: "weaviate" or "weaviate-typed".
+
+    The second name exists because the package weaviate-cli also installs a script named `weaviate`.
+    """
     return "weaviate-typed" if BESIDE or Path(sys.argv[0]).stem == "weaviate-typed" else "weaviate"
 
 
@@ -91,7 +97,7 @@ def _warn(args: Namespace, message: Warning | str, *_: object) -> None:
 
 
 def _message(error: Exception) -> str:
-    """Return the text of an error without hints for Python programs."""
+    """Return an error's text for the terminal, without advice that applies only to the Python API."""
     note = getattr(error, "note", None)  # a `FileError` has a note, but its module is not always loaded
     if note is not None:
         return str(note.for_shell())
@@ -386,7 +392,7 @@ def is_for_weaviate_cli(arguments: Sequence[str]) -> bool:
 
 
 def run_weaviate_cli(arguments: Sequence[str]) -> int:
-    """Run a command of weaviate-cli. Raises `UsageError` if it is not installed."""
+    """Run a command of the package weaviate-cli. Raises `UsageError` if that package is not installed."""
     found = metadata.entry_points(group="console_scripts", name="weaviate")
     program = next((each for each in found if each.dist and each.dist.name == "weaviate-cli"), None)
     if program is None:

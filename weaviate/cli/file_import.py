@@ -56,7 +56,10 @@ class FileImport(BulkImport):
         return nullcontext(partial(self._report.advance, self.rows.request.class_name or "import"))
 
     def queue_rest(self, error: BaseException) -> None:
-        """Handle an import that `error` ends early. From now on, objects without a response count as unconfirmed."""
+        """Queue the rows that were already read, after `error` has stopped the import.
+
+        From then on, an object without a response from the server is reported as unconfirmed, not as failed.
+        """
         self._has_ended_early = True
         super().queue_rest(error)
 
@@ -148,7 +151,10 @@ def add_file_options(parser: argparse.ArgumentParser) -> None:
 
 
 def file_options(args: argparse.Namespace) -> FileOptions:
-    """Return the options as `client.batch.import_objects` takes them, and check that the file exists."""
+    """Convert the command-line options to the file options of `client.batch.import_objects`.
+
+    Raises `UsageError` for a missing file, an unsupported file extension, or a malformed `--rename`.
+    """
     from weaviate.files.import_report import FileError
     from weaviate.files.records import file_kind
 

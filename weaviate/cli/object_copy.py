@@ -111,7 +111,7 @@ class ClassEnd:
 
 
 class ObjectCopy:
-    """Copies the objects of one class or tenant. It compares contents, as a schema change does."""
+    """Copies the objects of one class or tenant. It finds the objects to write by comparing their contents."""
 
     def __init__(self, source: ClassEnd, target: ClassEnd, report: RunReport, written: Written) -> None:
         self._written = written

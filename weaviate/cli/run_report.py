@@ -42,7 +42,10 @@ def _with_text_keys(value: Any) -> Any:
 
 
 def failed_row(item: JsonObject, error: str) -> JsonObject:
-    """Return the `--failed` file's row for an object, with the error, and the class and tenant for a new import."""
+    """Return a failed object as a row for the `--failed` file.
+
+    The row also has the error message, and the class and tenant, so that `weaviate import` can retry the object.
+    """
     return as_row(item) | {ABOUT: {"class": item["class"], "tenant": item.get("tenant"), "error": error}}
 
 
@@ -117,7 +120,10 @@ class RunReport:
         self.say(f"skipped: {reason}")
 
     def discard(self, reason: str) -> None:
-        """Print `reason` and reset the count, because the output was lost. No summary is printed before the error."""
+        """Print `reason`, and reset the count of objects read, because the command's output was lost.
+
+        With a count of 0, the error that follows is printed without a summary.
+        """
         self._read = 0
         self.say(reason)
 

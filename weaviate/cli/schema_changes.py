@@ -74,7 +74,7 @@ def add_apply_options(parser: ArgumentParser) -> None:
 
 
 def run_diff(args: Namespace) -> int:
-    """Print the plan. Return 1 if there is something to do."""
+    """Run `schema diff`: print the migration plan. Return 1 if the plan has changes, and otherwise 0."""
     arguments = _arguments(args)
     with connect(args.url, args, must_exist=True) as client:
         plan = client.schema.diff(**arguments)

@@ -119,9 +119,10 @@ class ServerCopy:
         return chosen
 
     def _create_aliases(self, names: Collection[str]) -> None:
-        """Copy the source's aliases for versioned classes, so that "Article" works if "Article_v2" keeps its name.
+        """Copy the source's aliases that point to a versioned class in `names`, such as "Article" for "Article_v2".
 
-        A class keeps its versioned name if it lacks the mark of `schema apply`, or if references lead to it.
+        Such a class is usually copied under the name of its alias. It keeps the versioned name, and needs the alias, if
+        `schema apply` did not create it, or if cross-references lead to it.
         """
         if all(split_version(name)[1] == 1 for name in names):
             return
@@ -134,7 +135,11 @@ class ServerCopy:
                     self._report.say(f"{name} lacks its alias {alias} at the target: {error}")
 
     def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool, overwrite: bool) -> CopyCheck:
-        """Copy the tenants and objects of classes that both servers have, and then check them all."""
+        """Copy the tenants and objects of `classes`, then compare source and target, and return the result.
+
+        The classes must already exist at the target. `delete` removes the objects and tenants that only the target has.
+        `overwrite` also replaces objects that are newer at the target.
+        """
         for definition in classes.values() if delete else ():
             _check_no_foreign_alias(self._target, definition["class"])
         parts = [part for name, definition in classes.items() for part in self._parts(name, definition)]

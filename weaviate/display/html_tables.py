@@ -112,7 +112,7 @@ class AnswerTable:
 
 
 def _parts(answer: object) -> Iterator[tuple[str, Sequence[object]]]:
-    """Yield a title prefix and the rows for each table of a query result: its errors, and each class."""
+    """Yield a title prefix and the rows for each table of a query result: one for its errors, and one per class."""
     if isinstance(answer, (list, tuple)):
         rows = cast("Sequence[Any]", answer)
         is_multi_get = bool(rows) and all(isinstance(each, list) for each in rows)

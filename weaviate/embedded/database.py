@@ -105,7 +105,10 @@ class EmbeddedDB:
                 return
 
     def is_running(self) -> bool:
-        """Return False if the server was started here and has ended, or is being started again. Does not block."""
+        """Return False if the process that this object started has ended or is being restarted. Does not block.
+
+        Return True otherwise, even if this object has not started a process.
+        """
         return not self._lock.locked() and (self.process is None or self.process.poll() is None)
 
     def ensure_running(self) -> None:
@@ -166,7 +169,7 @@ class EmbeddedDB:
         self._stop = weakref.finalize(self, stop_process, self.process, self._owner)
 
     def _settings(self) -> dict[str, str]:
-        """Return the environment variables that replace our defaults."""
+        """Return this process's environment plus `additional_env_vars`. Both override the server's default settings."""
         return dict(os.environ) | (self.options.additional_env_vars or {})
 
     def _environment(self) -> dict[str, str]:
@@ -210,7 +213,8 @@ class EmbeddedDB:
     def _running_version(self) -> str:
         """Return the version that the running server reports.
 
-        Return the requested version instead if that is a download URL, or if the server reports no release version.
+        Return the requested version instead in two cases: the requested version is a download URL, or the server does
+        not report a release version.
         """
         started = self._writer.version
         if "://" not in started:

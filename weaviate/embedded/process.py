@@ -33,7 +33,10 @@ def kill_with_parent() -> Callable[[], None] | None:
 
 
 def stop_at_end_of_input(process: subprocess.Popen[bytes]) -> None:
-    """Wait for a line or the end of standard input, then end the process, if need be by force."""
+    """Wait for a line or the end of standard input, then terminate `process`.
+
+    The process is killed if it still runs after `SECONDS_TO_STOP` seconds.
+    """
     with contextlib.suppress(OSError):
         os.read(0, 1)
     process.terminate()

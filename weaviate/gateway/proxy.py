@@ -349,7 +349,10 @@ def _without_content(request: Request) -> tuple[tuple[str, str], ...]:
 
 
 def _for_browsers(response: Response, caller: Caller | None) -> Response:
-    """Add the CORS headers that the server gave to a caller. Without them, a web page can't read the response."""
+    """Add the CORS headers that the server earlier sent to `caller`, so that a web page can read the response.
+
+    If `caller` is None, the response is returned unchanged.
+    """
     return response if caller is None else replace(response, headers={**caller.cors_headers, **response.headers})
 
 

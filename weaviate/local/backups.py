@@ -154,7 +154,10 @@ def _backup_folder(server: ServerState, request: LocalRequest, id: str, error_st
 
 
 def _backups_folder(server: ServerState, request: LocalRequest, error_status: int = 422) -> Path:
-    """Return the folder that holds all backups. Raises `error_status` if the requested backend is not available."""
+    """Return the folder that holds all backups.
+
+    Raises `Refusal` with the HTTP status `error_status` if the requested backend is not available.
+    """
     if request.path["backend"] != "filesystem" or server.settings.backups is None:
         raise Refusal(
             f"the backup backend '{request.path['backend']}' is not available: local mode has filesystem, if the"

@@ -84,7 +84,7 @@ def depth_refused(error: Exception) -> DepthRefusal | None:
 
 
 def lacking(what: str) -> str:
-    """Return the message for a feature that only a real server has."""
+    """Return the error message that says that local mode lacks the feature `what`, which a real server has."""
     return f"local mode does not have {what}: connect to a real Weaviate server for it"
 
 

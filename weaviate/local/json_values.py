@@ -21,12 +21,12 @@ DURATION = rf"(\d+(?:\.\d+)?)({'|'.join(SECONDS)})"
 
 
 def mapping(value: Any) -> dict[str, Any]:
-    """Return a JSON object, or an empty one for null."""
+    """Return `value`, a decoded JSON object, or `{}` if it is None. The type is not checked."""
     return value or {}
 
 
 def sequence(value: Any) -> list[Any]:
-    """Return a JSON array, or an empty one for null."""
+    """Return `value`, a decoded JSON array, or `[]` if it is None. The type is not checked."""
     return value or []
 
 

@@ -117,7 +117,10 @@ class Classifier:
         return self.collection.partition("")
 
     def run(self) -> tuple[int, list[str]]:
-        """Classify every object that has none of the references. Return the number of successes, and all errors."""
+        """Classify every object that has no value in any of the reference properties to fill in.
+
+        Return the number of classified objects, and an error message for each object that failed.
+        """
         if self.kind != KNN:
             raise Refusal(lacking(f"classification of the type {self.kind}"))
         sources = self._objects(self.sources, labeled=False)
@@ -133,7 +136,10 @@ class Classifier:
         return len(sources) - len(errors), errors
 
     def _objects(self, clause: WhereClause | None, *, labeled: bool) -> list[StoredObject]:
-        """Return the objects that match `clause` and have all (if `labeled`) or none of the references to classify."""
+        """Return the objects that match the filter `clause`, and that are either labeled or unlabeled.
+
+        A labeled object has a value in every reference property to fill in. An unlabeled object has a value in none.
+        """
         documents = None if clause is None else Evaluation(self.collection, "", self.store).found(clause)
         return [
             stored

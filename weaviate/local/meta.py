@@ -56,7 +56,10 @@ def meta(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: 
 
 
 def information(server: ServerState) -> dict[str, Any]:
-    """Return the body of `/v1/meta`. The user's functions and backups are shown as modules."""
+    """Return the body of `/v1/meta`.
+
+    Its modules stand for the configured features: backups, and the user's vectorizer, generator and reranker.
+    """
     modules: dict[str, Any] = {}
     if server.settings.backups is not None:
         modules["backup-filesystem"] = {"backupsPath": server.settings.backups}

@@ -99,9 +99,13 @@ class Server(ServerState):
         content_type: str = "",
         authorization: str | None = None,
     ) -> Response:
-        """Answer a request. Without `authorization`, API keys are not checked.
+        """Answer a request. `target` is the URL path with its query string.
 
-        Raises `WeaviateBaseError` if the file is closed, or was opened before this process was forked.
+        `authorization` is the value of the Authorization header. None skips the check of API keys, for clients in this
+        process.
+
+        Raises `WeaviateBaseError` if the data file is closed, or if this is a forked child of the process that opened
+        it.
         """
         if self._close is not None and not self._close.alive:
             raise WeaviateBaseError(
@@ -127,7 +131,7 @@ class Server(ServerState):
         return Response(answer.status, headers | {"content-type": "application/json"} if body else headers, body)
 
     def respond(self, request: Request) -> Response:
-        """Answer a request that came over HTTP, and check its API key."""
+        """Check the API key of a request that came over HTTP, and then answer the request."""
         headers = dict(request.headers)
         content_type, authorization = headers.get("content-type", ""), headers.get("authorization", "")
         if "origin" in headers and not content_type.partition(";")[0].strip():
@@ -142,7 +146,7 @@ class Server(ServerState):
             return Response(422, {"content-type": "application/json"}, orjson.dumps(Refusal(message).body))
 
     def close(self) -> None:
-        """Close the file, unless other clients use it. Can be called twice."""
+        """Release the data file, which is closed when its last client releases it. Calling this again does nothing."""
         if self._close is not None:
             self._close()
 

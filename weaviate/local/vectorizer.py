@@ -83,10 +83,11 @@ class VectorForm:
 
     @classmethod
     def of(cls, collection: Collection, name: str) -> VectorForm:
-        """Return the form of the vector `name`, from the class definition.
+        """Return the kind of vector that a class expects for the vector `name`: multi-vector or not, and its length.
 
-        The module's `dimensions` setting is ignored if stored vectors have another length, and for classes created by
-        version 0.3 or earlier of this package, including their copies.
+        The length is the vectorizer module's `dimensions` setting. The setting is ignored if stored vectors have
+        another length. It is also ignored for classes created by version 0.3 or earlier of this package, and for their
+        copies.
         """
         given = vectorizer_settings(collection, name).get("dimensions") if collection.history.text_rule > 1 else 0
         wanted = max(int(given), 0) if isinstance(given, int | float) else 0

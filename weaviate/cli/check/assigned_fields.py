@@ -48,9 +48,9 @@ class AssignedFields:
                 self._read(project.source(path))
 
     def may_set(self, model: Scope, name: str) -> bool:
-        """Return True if the program may set a field in an object of a model.
+        """Return True if any code in the program could set the field `name` in an object of the class `model`.
 
-        Where the program computes the name of a field, that name can be any key of its dicts.
+        An assignment with a computed field name counts only if `name` is a key of some dict in the program.
         """
         names = {name, _COMPUTED} if name in self._keys else {name}
         return any(each.name in names and self._may_be(each.owner, model) for each in self._assignments)

@@ -91,7 +91,10 @@ def run_check(args: Namespace) -> int:
 
 
 def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
-    """Yield the findings, without "the schema has no property X" if the same line already names a class without X."""
+    """Yield the findings without duplicates about a missing property.
+
+    "The schema has no property X" is dropped if another finding on the same line says that a specific class lacks X.
+    """
     told = {(source, line, missing_name(text)) for source, line, text in findings if ANY_CLASS not in text}
     for source, line, text in findings:
         if ANY_CLASS not in text or (source, line, missing_name(text)) not in told:
@@ -215,9 +218,10 @@ class ProjectCheck:
         return [replay for way in ways for replay in replays[way]]
 
     def _replay_one(self, way: Way, trace: Trace) -> Replay:
-        """Replay a recorded query on the real builder. If its class name is a setting, assume the setting's default.
+        """Replay a recorded query on the real builder.
 
-        The default is not assumed if the path has a condition on the class name, such as `if name != "Note"`.
+        If the class name is read with a default, as in `os.getenv("INDEX", "Note")`, the query is checked against the
+        default class. It is not if the execution path has a condition on the class name, such as `if name != "Note"`.
         """
         call = way.goal.call
         if query_kind(call) in {"get", "aggregate"} and (name := self._models.typed_class_name(way.goal.source, call)):

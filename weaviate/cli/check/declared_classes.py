@@ -35,7 +35,7 @@ class DeclaredField:
     """A field of a pydantic model, dataclass or attrs class, as declared in the source.
 
     `read_as` and `written_as` are the field's input and output aliases, or its name if it has no alias. They are None
-    if the field is excluded or its alias can't be determined.
+    if the alias can't be determined. `written_as` is also None if the field is excluded from the model's output.
     """
 
     name: str
@@ -71,7 +71,7 @@ class DeclaredModel:
 
     @property
     def converts_input(self) -> bool:
-        """True if a method may replace the object that the model is validated from."""
+        """True if the model has its own `model_validate` or a model-level validator, which could replace its input."""
         return bool(self.hooks & {"model_validate", "model_validator", "root_validator"})
 
 

@@ -161,7 +161,10 @@ class DeclaredTypes:
         return _instance(function)
 
     def _read(self, scope: Scope, call: ast.Call, resource: str, method: str) -> object:
-        """Return the result of a call that reads a class, such as `data_object.get_by_id(uuid, class_name=Ticket)`."""
+        """Infer the result type of a call such as `data_object.get_by_id(uuid, class_name=Ticket)`.
+
+        The type is one object, many objects, or a query. Return None if `class_name` is not a class of the project.
+        """
         found = _instance(self.of(scope, argument(call, _READS[resource, method], "class_name")))
         if found is None:
             return None

@@ -101,7 +101,8 @@ class Interpreter:
     def _pass_over(self, gap: Gap) -> None:
         """Skip a range of statements in a long block, and mark the variables that they may change as unknown.
 
-        The next round of the analysis evaluates the skipped statements that the query depends on.
+        If the query turns out to depend on such a variable, the path is evaluated again, with the skipped statements
+        that change the variable.
         """
         if gap.start == gap.end:
             return

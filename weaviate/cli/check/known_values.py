@@ -276,7 +276,10 @@ def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, A
 
 
 def default_of(name: str, args: Sequence[Any], keywords: Mapping[str, Any]) -> Any:
-    """Return the default in a call that reads a setting, such as `os.getenv("INDEX", "Note")`."""
+    """Return the default value in a call of the function `name`, such as "Note" in `os.getenv("INDEX", "Note")`.
+
+    Return None if the call has no default.
+    """
     is_reader = name in {"get", "getattr", "getenv", "pop"} and len(args) > 1
     return args[-1] if is_reader else keywords.get("default")
 

@@ -145,7 +145,10 @@ class ModelCheck:
         return {item.place for each in models for item in each.fields.values()}
 
     def _of_read(self, source: ParsedFile, call: ast.Call, unread: Iterable[_Unread]) -> Iterator[str]:
-        """Yield the messages for unfilled required fields. Save unfilled optional fields for `_always_none`."""
+        """Yield the message of each required model field in `unread`, the fields that `call` does not fill.
+
+        Fields whose default is None are saved for `_always_none`, unless their model has a validator or `__getattr__`.
+        """
         for each in unread:
             if each.item.default is None:
                 yield each.message
@@ -153,7 +156,10 @@ class ModelCheck:
                 self._unfilled.append((source, call, each))
 
     def _always_none(self) -> Iterator[tuple[ParsedFile, ast.Call, str]]:
-        """Yield the optional fields that no typed class fills, and that the program does not set."""
+        """Yield (file, call, message) for each model field that always keeps its default of None.
+
+        No typed class fills such a field, and the program does not set it.
+        """
         unfilled = [entry for entry in self._unfilled if entry[2].item.place not in self._filled]
         if not unfilled:
             return
@@ -166,7 +172,10 @@ class ModelCheck:
     def _unread(
         self, kind: Any, model: DeclaredModel, home: Scope, problem_of: _Rule, seen: set[tuple[Any, int]]
     ) -> Iterator[_Unread]:
-        """Yield the fields that a read does not fill, also in nested objects and behind references to one class."""
+        """Yield the fields of `model` that get no value when an object of the typed class `kind` is converted to it.
+
+        Nested objects are checked too, and so are cross-references that have a single target class.
+        """
         seen.add((kind, id(model)))
         for item in model.fields.values():
             if item.read_as is None:
@@ -234,7 +243,7 @@ class ModelCheck:
     def _unknown(
         self, row: JsonObject, kind: type[Model], scope: Scope, call: ast.Call
     ) -> list[tuple[tuple[str, ...], str]]:
-        """Return the path of each field that a call would write and the class lacks, with the message."""
+        """Return (path, error message) for each field of `row` that `call` would write and the class `kind` lacks."""
         definition = (self._definitions or {}).get(kind.__collection__)
         if _WRITES[last_name(call)][1] != "data_object":
             row = self._imported(row, kind, definition, scope, call)
@@ -327,7 +336,10 @@ class ModelCheck:
 
 
 def _problem_of_into(kind: Any, model: DeclaredModel, item: DeclaredField) -> str | None:
-    """Return the reason why `into` does not fill a field, or None if it does."""
+    """Return the reason why converting the typed class `kind` with `into` would not fill the model field `item`.
+
+    Return None if the field would be filled.
+    """
     name = f"{model.name}.{item.name}"
     try:
         found = source_by_name(kind, Field(item.name, item.read_as or "", Any, item.default is not None), name)
@@ -337,7 +349,10 @@ def _problem_of_into(kind: Any, model: DeclaredModel, item: DeclaredField) -> st
 
 
 def _problem_of_attribute(kind: Any, model: DeclaredModel, item: DeclaredField) -> str | None:
-    """Return the reason why pydantic finds no attribute for a field, or None if it may find one."""
+    """Return the reason why pydantic would find no attribute of the typed class `kind` for the model field `item`.
+
+    Return None if `kind` has the attribute, or if the model has a validator that could replace its input.
+    """
     if model.converts_input or {item.name, item.read_as}.intersection(dir(kind)):
         return None
     return _not_a_property(kind, model, item)

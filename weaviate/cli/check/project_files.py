@@ -152,7 +152,10 @@ class ParsedFile:
 
     @cached_property
     def calls_by_name(self) -> dict[str, list[ast.Call]]:
-        """The calls in the file, by the name of the called function. `self.f()` and `cls.f()` are listed under "f"."""
+        """The calls in the file, by the name of the called function.
+
+        `f()`, `self.f()` and `cls.f()` are listed under "f". Other method calls, such as `client.f()`, are under "".
+        """
         found: dict[str, list[ast.Call]] = defaultdict(list)
         for call in self.calls:
             found[(name_of(call.func) or "").removeprefix(".")].append(call)
@@ -262,7 +265,8 @@ class Project:
     def source(self, path: Path, *, keep: bool = True) -> ParsedFile:
         """Return a parsed file, and cache it if `keep` is True.
 
-        Raises `UnreadableError` if the file is not in `texts` and can't be read.
+        Raises `UnreadableError` if the file can't be read. The files being checked were already read, so this applies
+        only to other files, such as imported modules.
         """
         key = os.path.realpath(path)
         source = self._sources.get(key) or ParsedFile(path, self._cells.get(path) or _read_cells(path))
@@ -292,9 +296,10 @@ class Project:
 
     @cached_property
     def quoted_words(self) -> frozenset[str]:
-        """The one-word string literals in the project that may be passed as a class name, with a capital first letter.
+        """The project's one-word string literals, which the program could pass as a class name.
 
-        Strings that directly follow `"class":`, `.get(` or `.aggregate(` don't count.
+        Their first letter is converted to uppercase. Strings that directly follow `"class":`, `.get(` or `.aggregate(`
+        don't count.
         """
         found = (each for text in self.texts.values() for each in _QUOTED_NAME.findall(text))
         return frozenset(word[0].upper() + word[1:] for before, word in found if not before)

@@ -126,11 +126,14 @@ _STARTS: dict[str, Callable[..., Any]] = {
 
 
 def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
-    """Replay a query. If its class name is a setting, such as `os.getenv("INDEX", "Note")`, assume the default.
+    """Replay a query. For a class name such as `os.getenv("INDEX", "Note")`, check it against the default class.
 
-    If another class gives fewer problems, the class is treated as unknown instead. When all problems are unknown
-    properties, only classes that the program names are compared. Otherwise all classes are compared, because generic
-    code has options, such as a tenant or a search, that the default class may not support.
+    If the query has fewer problems with some other class of the schema, it is replayed with an unknown class, and not
+    with that other class.
+
+    When every problem is a missing property, only classes whose names are string literals in the program are tried.
+    Otherwise all classes are tried, because generic code has options, such as a tenant or a search, that the default
+    class does not support.
     """
     start = trace.steps[0]
     given = start.args[0] if start.args else start.keywords.get("class_name")
@@ -153,9 +156,9 @@ def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
 
 
 def for_typed_class(trace: Trace, name: str) -> Trace:
-    """Return the query of a typed class as a query by name, so that the names in its clauses are checked.
+    """Convert the recorded query of a typed class to a query on the class name `name`, so its clauses are checked.
 
-    Its selection counts as computed, because type checkers check the selection.
+    The selected properties are treated as unknown, because type checkers already check them.
     """
     start, *clauses = trace.steps
     steps = [_without_typed_tuple(step) for step in clauses]
@@ -167,7 +170,11 @@ def for_typed_class(trace: Trace, name: str) -> Trace:
 
 
 def _without_typed_tuple(step: BuilderCall) -> BuilderCall:
-    """Treat a tuple of typed additional values as computed. A query by name takes only a tuple of two dicts."""
+    """Return the call, with an unknown argument if it is `with_additional` with a tuple that has an unknown item.
+
+    Typed queries take a tuple of additional values, which the untyped builder would reject. It takes only a tuple of
+    two dicts.
+    """
     given = step.args[0] if step.name == "with_additional" and len(step.args) == 1 else None
     if is_list_or_tuple(given) and isinstance(given, tuple) and any(map(is_unknown, given)):
         return replace(step, args=[computed(given)])

@@ -118,7 +118,7 @@ class StandIns:
         raise NoStandInError
 
     def _word(self) -> str:
-        """Return a name that no other stand-in has, so that two computed filters or aliases differ."""
+        """Return a unique placeholder name, so that two unknown filters or aliases don't look equal."""
         return f"standIn{next(self._numbers)}"
 
 

@@ -111,7 +111,10 @@ class Way:
         return holds
 
     def choose(self, node: ast.AST, subject: ast.expr | None = None) -> bool:
-        """Return True if this execution path takes a case of `match`, or runs a loop a second time."""
+        """Return True if this execution path takes the optional step `node`, and False if it does not.
+
+        For a case of `match`, the step is entering the case. For a loop, it is running the body a second time.
+        """
         if node not in self.results:
             self._take(node, subject, True if subject and node in self.around else None)
         if self.results[node]:

@@ -87,7 +87,7 @@ def _resolvable(value: Any) -> Any:
 
 
 def _module_fields(result: Row | RowGroup, *, shows_prompt: bool = False) -> dict[str, Any]:
-    """Return `rerank` and `generate` of `_additional`, if they have values."""
+    """Return the `_additional` fields `rerank` and `generate` of a result. A field without a value is left out."""
     found: dict[str, Any] = {} if result.rerank_score is None else {"rerank": [{"score": result.rerank_score}]}
     if texts := result.generated:
         found["generate"] = {

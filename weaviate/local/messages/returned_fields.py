@@ -60,7 +60,10 @@ class ReturnedFields:
         }
 
     def referenced(self, source: Row, name: str) -> list[JsonObject]:
-        """Return a `PropertiesResult` for each object of this class that the reference `name` of `source` points to."""
+        """Return a `PropertiesResult` for each object that the reference property `name` of `source` points to.
+
+        Only targets in the class `self.collection` are returned.
+        """
         targets = [parse_beacon(each["beacon"]) for each in source.stored.properties.get(name, ())]
         return [
             {**self.properties(row), "metadata": self.metadata(row)}
@@ -91,7 +94,7 @@ class ReturnedFields:
     def vectors(self, row: Row) -> JsonObject:
         """Return the requested vectors of an object as `MetadataResult` fields.
 
-        The flag `vector` requests all vectors.
+        If the request sets its flag `vector`, all vectors are returned. Otherwise only those named in `vectors` are.
         """
         names = self.collection.vector_indexes if self.wanted.get("vector") else self.wanted.get("vectors", ())
         found = ((name, row.partition.vector(row.stored.document, name)) for name in names)

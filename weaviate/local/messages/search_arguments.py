@@ -110,14 +110,14 @@ SEARCHES: Mapping[str, Callable[[JsonObject, Collection], JsonObject]] = {
 
 
 def _thresholds(message: JsonObject) -> JsonObject:
-    """Return `certainty` and `distance`."""
+    """Return the `certainty` and `distance` thresholds of a vector search message, as a dict."""
     return {"certainty": message["certainty"], "distance": message["distance"]}
 
 
 def _only_vector(message: JsonObject) -> list[float] | None:
-    """Return a search's single query vector, which applies to all targets, or None.
+    """Return the query vector that a search message gives for all of its target vectors, or None if it has none.
 
-    Raises `Refusal` if it has several.
+    Raises `Refusal` if the message has several such vectors.
     """
     if len(message["vectors"]) > 1:
         raise Refusal(f"a search takes one vector, {len(message['vectors'])} were given: give each one a target vector")

@@ -78,7 +78,10 @@ class SearchCall:
         return reply
 
     def returned_fields(self, metadata: JsonObject) -> ReturnedFields:
-        """Return the fields to return: the requested properties, those that modules read, and the given `metadata`."""
+        """Return the fields to include in each result.
+
+        These are the requested properties, the properties that reranking and generation read, and `metadata`.
+        """
         returned = ReturnedFields(self.server.store, self.collection, self.request["properties"], metadata)
         used = map(self.collection.require_property, self.modules.used_properties(self.collection))
         returned.values = all_values(used) | returned.values

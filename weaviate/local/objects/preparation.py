@@ -97,9 +97,10 @@ def create_tenants(store: Store, collection: Collection, names: Iterable[str]) -
 
 
 def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float]]:
-    """Return the vectors of an object by name. The default vector has the empty name.
+    """Return the vectors in an object's body by name. The class's unnamed (default) vector has the name "".
 
-    As on the server, `vector` also stands for the only named vector, and the name `default` for the default vector.
+    As on the server, the field `vector` sets the named vector of a class that has exactly one vector. The name
+    `default` sets the unnamed vector, unless the class has a named vector `default`.
     """
     indexes, named = collection.vector_indexes, dict(mapping(body.get("vectors")))
     if body.get("vector"):
@@ -188,8 +189,8 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
 def _add_properties(store: Store, collection: Collection, new: list[Definition]) -> None:
     """Add the properties that auto-schema inferred to a class.
 
-    As on the server, a name that matches an existing property when case is ignored is skipped. New names may differ
-    from each other only in case.
+    As on the server, a name that matches an existing property when case is ignored is skipped. But two new properties
+    whose names differ only in case, such as `myName` and `myname`, are both added.
     """
     taken = set(map(str.lower, collection.properties))
     wanted = {uncapitalised(each["name"]): each for each in new if each["name"].lower() not in taken}

@@ -45,14 +45,17 @@ def _text(value: Any, place: str) -> str:
 
 
 def _integer(value: Any, place: str) -> float:
-    """Check that a value is a 64-bit integer, and return it rounded to float64, which has 53 bits of precision."""
+    """Check that a value is a 64-bit integer, and return it as an int, rounded to the 53-bit precision of float64."""
     if type(value) is not int or not -(2**63) <= value < 2**63:
         raise _wrong_type(place, "an integer", value)
     return json_number(float(value))
 
 
 def _number(value: Any, place: str) -> float:
-    """Check that a value is a number, and return it as a float64 value."""
+    """Check that a value is a number, and return it rounded to float64 precision.
+
+    A whole number that fits into 64 bits is returned as an int, so 3.0 gives 3, as in the server's JSON.
+    """
     if type(value) is not float and type(value) is not int:
         raise _wrong_type(place, "a number", value)
     return json_number(float(value))

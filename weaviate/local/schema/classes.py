@@ -347,9 +347,9 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
 
 
 def _updated_sharding(old: Document, given: Any, tenancy: Mapping[str, Any]) -> Document:
-    """Check that an update leaves `shardingConfig` unchanged, and return `old`.
+    """Check that an update leaves the shard counts in `shardingConfig` unchanged, and return `old`.
 
-    As on servers, tenants skip the check.
+    As on servers, the check is skipped for a class with multi-tenancy.
     """
     if not tenancy["enabled"]:
         new = _sharding(given, tenancy)

@@ -89,9 +89,9 @@ def complete_all(
 
 
 def updated_properties(stored: list[Definition] | None, bodies: Sequence[Mapping[str, Any]]) -> list[Definition] | None:
-    """Return the properties after an update of their class.
+    """Validate the property definitions `bodies` in an update of a class, and return the updated definitions.
 
-    Only new descriptions and added module settings are allowed.
+    An update can change descriptions, and add settings for another module. Any other change raises `Refusal`.
     """
     given = [complete_all([each], (), lambda _name: True)[0] for each in bodies]
     before, after = ({each["name"]: each for each in items} for items in (stored or [], given))

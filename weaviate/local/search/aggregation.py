@@ -60,8 +60,8 @@ def aggregate(
 def _check_property(collection: Collection, name: str, *, indexed: bool) -> None:
     """Raise `Refusal` if the property `name` can't be aggregated.
 
-    A blob never can. If `indexed` is True, as in a query without filter, search or groups, numbers, booleans and dates
-    need a filterable index.
+    Blobs can never be aggregated. `indexed` is True for a query without a filter, search or groups. Numbers, booleans
+    and dates then need a filterable index.
     """
     definition = collection.properties.get(name)
     if definition is None:

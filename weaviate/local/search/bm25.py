@@ -114,7 +114,7 @@ class Ranking:
 
     @cached_property
     def queries(self) -> list[TokenizedQuery]:
-        """The query in each tokenization of the searched properties."""
+        """The tokenized query, once for each group of searched properties with the same tokenization and stopwords."""
         alike: dict[tuple[Analyzer, frozenset[str]], list[TextIndex]] = {}
         for name in self.wanted.weights:
             analyzer = Analyzer.of(self.collection.searchable[name])
@@ -131,7 +131,7 @@ class Ranking:
     def rarity(self, query: TokenizedQuery, word: str) -> float:
         """Return a word's inverse document frequency (IDF).
 
-        Its document count is the mean over properties that have it.
+        The number of objects with the word is counted per property, and averaged over the properties where it occurs.
         """
         counts = [count for index in query.indexes if (count := len(index.postings(word).documents))]
         # The server divides integers, so the mean is rounded down:

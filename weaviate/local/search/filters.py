@@ -188,8 +188,8 @@ class OnlyStopwords(Refusal):
 class Evaluation:
     """Evaluates filters on the objects of one class, or of one tenant. Callers must not modify the returned sets.
 
-    `has_geo_index` is False for requests in which a real server does not use the geo index. Geo matches then cause a
-    warning.
+    `has_geo_index` is False for requests in which a real server does not use the geo index. A geo filter that matches
+    objects then causes a `ProductionWarning`.
     """
 
     def __init__(self, collection: Collection, tenant: str, store: Store, *, has_geo_index: bool = True) -> None:
@@ -259,7 +259,7 @@ class Evaluation:
         return self.matching(clause, definition)
 
     def by_id(self, clause: WhereClause) -> set[int]:
-        """Return the documents that match a filter condition on the object's uuid."""
+        """Return the document numbers of the objects that match a filter condition on the object's uuid."""
         id = _single(clause)
         if self._ids_as_written:
             return self.compared(clause, self.partition.written_ids(), [id])
@@ -297,9 +297,10 @@ class Evaluation:
                 return
 
     def note_stale_nulls(self, name: str, clause: WhereClause, documents: set[int]) -> None:
-        """Record a `STALE_STATE` warning if a server's null index has a wrong entry, or lacks one of `documents`.
+        """Record a `STALE_STATE` warning if a real server's null index for the property `name` would be out of date.
 
-        Missing entries count only for `IsNull true`. The client's workaround for them asks only for `IsNull false`.
+        A wrong entry always causes the warning. A missing entry for one of `documents` causes it only for the filter
+        `IsNull true`, because the client's workaround for missing entries sends `IsNull false`.
         """
         stale = self.partition.stale_states.get(("indexNullState", name), {})
         if any(stale.values()) or (clause.value and not documents.isdisjoint(stale)):
@@ -308,14 +309,20 @@ class Evaluation:
             self.note_underscore(name, documents)
 
     def note_spellings(self, clause: WhereClause, found: set[int]) -> None:
-        """Record a `UUID_SPELLING` warning if a server, which indexes uuids as spelled, would not match `found`."""
+        """Record a `UUID_SPELLING` warning if a real server's matches for a filter would differ from `found`.
+
+        A server indexes a uuid as a batch spelled it, for example in uppercase.
+        """
         as_written = copy(self)
         as_written._ids_as_written = True
         if different := as_written._found(clause) ^ found:
             self.store.faults.append(server_faults.UUID_SPELLING.about(self.partition.spellings[min(different)]))
 
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
-        """Record a `FAR_DATE` warning if overflowing dates change the matches of a date range filter on a server."""
+        """Record a `FAR_DATE` warning if a real server's matches for a date range filter would differ from `found`.
+
+        A server indexes dates as 64-bit nanoseconds, which overflow before the year 1678 and after 2262.
+        """
         dates = index.terms.values
         if clause.operator in RANGES and any(each != overflowed(each) for each in (term, *dates[:1], *dates[-1:])):
             name = clause.path[0]
@@ -333,7 +340,7 @@ class Evaluation:
         return union if operator in ("Or", "ContainsAny") else self.partition.documents.keys() - union
 
     def contained(self, clause: WhereClause) -> set[int]:
-        """Return the documents that match `ContainsAny`, `ContainsAll` or `ContainsNone`.
+        """Return the document numbers of the objects that match `ContainsAny`, `ContainsAll` or `ContainsNone`.
 
         `ContainsAny` skips values that have only stopwords. The other two operators raise `OnlyStopwords`.
         """
@@ -395,12 +402,15 @@ class Evaluation:
         return list(dict.fromkeys(tokens))
 
     def compared(self, clause: WhereClause, index: TermIndex, terms: Sequence[Term]) -> set[int]:
-        """Return the documents that satisfy the operator for every term."""
+        """Return the document numbers of the objects that satisfy the operator for every term."""
         enough = self._enough if len(terms) == 1 else None
         return reduce(set[int].intersection, [self.satisfying(clause.operator, index, term, enough) for term in terms])
 
     def satisfying(self, operator: str, index: TermIndex, term: Term, enough: int | None) -> set[int]:
-        """Return the documents that satisfy an operator for one term."""
+        """Return the document numbers of the objects whose indexed value satisfies `operator` for the value `term`.
+
+        Range and `Like` scans stop early at `enough` matches. None finds all matches.
+        """
         match operator:
             case "NotEqual":
                 return self.partition.documents.keys() - index.having(term)
@@ -439,7 +449,10 @@ class Evaluation:
         return found
 
     def nearby(self, name: str, area: Mapping[str, Any]) -> set[int]:
-        """Return the documents whose coordinates are at most `distance.max` meters away."""
+        """Return the document numbers of the objects whose geo property `name` is inside the circle `area`.
+
+        `area` has the center in `geoCoordinates`, and the radius in meters in `distance.max`.
+        """
         center, furthest = area["geoCoordinates"], area["distance"]["max"]
         if not -90 <= center["latitude"] <= 90 or not -180 <= center["longitude"] <= 180:
             return set()

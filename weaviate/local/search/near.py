@@ -133,7 +133,10 @@ class VectorSearch:
     def run(
         self, partition: Partition, allowed: AbstractSet[int] | None, limit: int | None = None
     ) -> list[tuple[int, float]]:
-        """Return documents and distances, nearest first."""
+        """Return up to `limit` (document number, distance) pairs, nearest first.
+
+        `allowed` restricts the search to these document numbers. None allows all objects.
+        """
         for name, vector in zip(self.names, self.vectors, strict=True):
             self._check(partition, name, vector)
         within = None if self.within is None else self.within + ROUNDING
@@ -150,7 +153,7 @@ class VectorSearch:
         return self.within is None or distance <= self.within + ROUNDING
 
     def unlimited(self) -> VectorSearch:
-        """Return the same search without a threshold."""
+        """Return the same search without its maximum distance."""
         return replace(self, within=None)
 
     def _check(self, partition: Partition, name: str, vector: array[float]) -> None:

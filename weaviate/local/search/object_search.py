@@ -272,7 +272,11 @@ class ObjectSearch:
 
     @property
     def default_limit(self) -> int:
-        """The limit for a query that sets none. A query with `offset` or `autocut` has a different, smaller default."""
+        """The limit for a query that sets none.
+
+        It is QUERY_DEFAULTS_LIMIT (10 by default) for a query with `offset` or `autocut`, and otherwise
+        QUERY_DEFAULTS_LIMIT_GRAPHQL (100 by default).
+        """
         settings = self.server.settings
         paged = self.arguments.get("offset") is not None or self.arguments.get("autocut") is not None
         return settings.default_limit if paged else settings.default_query_limit

@@ -135,7 +135,11 @@ def scan_for(definition: Mapping[str, Any] | None) -> Scan:
 
 
 def _property(scan: Scan, split: Split, objects: Iterable[StoredObject]) -> None:
-    """Run `scan`, the fast scan for a property. If the pivot has no value, split by missing values instead."""
+    """Collect in `split` the objects that sort before its pivot object, and the objects that tie with the pivot.
+
+    If the pivot has a value for the sorted property, `scan` does this. Otherwise the objects without a value tie with
+    the pivot, and in descending order all others come before it.
+    """
     name, descending = split.key.name, split.key.descending
     if split.pivot.properties.get(name) is not None:
         scan(split, objects)
@@ -159,10 +163,11 @@ def _numbers(split: Split, objects: Iterable[StoredObject]) -> None:
 
 
 def _texts(split: Split, objects: Iterable[StoredObject]) -> None:
-    """Do the work of `Split.scan` for a text property, without converting whole texts to lowercase.
+    """Collect in `split` the objects whose text sorts before the pivot object's text, or equals it, ignoring case.
 
-    Texts in a range around the typical text are skipped, because they sort after the pivot. For the rest, only a prefix
-    is lowercased and compared. The prefix grows by one letter after each tie.
+    This is a faster `Split.scan`, which avoids converting whole texts to lowercase. It skips a range of texts that are
+    known to sort after the pivot, around the text of `split.typical`. For the rest, only a prefix is lowercased and
+    compared. The prefix grows by one letter after each tie.
     """
     name, descending = split.key.name, split.key.descending
     pivot: str = split.pivot.properties[name]
@@ -212,10 +217,10 @@ def _range_after(lowered: str, text: str, *, descending: bool) -> tuple[str, str
 
 
 def _dates(split: Split, objects: Iterable[StoredObject]) -> None:
-    """Do the work of `Split.scan` for a date property, without parsing most dates.
+    """Collect in `split` the objects whose date sorts before the pivot object's date, or equals it.
 
-    Each date is compared as a string with the pivot, converted to that date's time zone. Only dates in the same second
-    as the pivot are parsed.
+    This is a faster `Split.scan`, which avoids parsing most dates. The pivot is converted to each date's time zone, and
+    the two are compared as strings. Only dates in the same second as the pivot are parsed.
     """
     name, descending = split.key.name, split.key.descending
     pivot: str = split.pivot.properties[name]
@@ -239,7 +244,7 @@ def _dates(split: Split, objects: Iterable[StoredObject]) -> None:
 
 
 def _second_in_zone(date: str, zone: str) -> tuple[str, str]:
-    """Return lower and upper string bounds for the stored dates in the time zone `zone` with the second of `date`."""
+    """Return the bounds (low, high) of the date strings in time zone `zone` that have the same second as `date`."""
     clock = nanoseconds(date) - nanoseconds(f"1970-01-01T00:00:00{zone}")
     second = date_text(min(clock, nanoseconds(LAST_SECOND)))[:19]
     return second, f"{second}~"

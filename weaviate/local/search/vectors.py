@@ -30,9 +30,10 @@ def nearest(
     within: float | None = None,
     limit: int | None = None,
 ) -> list[tuple[int, float]]:
-    """Return the nearest documents with their distances. Equal distances stay in the order of insertion.
+    """Return up to `limit` (document number, distance) pairs, nearest first. Ties stay in the order of insertion.
 
-    `allowed` limits the search to some documents, `within` to a distance.
+    `name` is the vector to search. `allowed` restricts the search to these document numbers, and `within` is the
+    maximum distance.
     """
     column = partition.columns.get(name)
     if isinstance(column, LooseColumn) and isinstance(query, MultiVector):

@@ -44,7 +44,7 @@ class NoPartition(Refusal):
 class History:
     """Facts about a class's past that are not in its definition.
 
-    The defaults are for classes from releases up to 0.3.
+    The defaults apply to classes that were created by version 0.3 or earlier of this package.
     """
 
     text_rule: int = 1

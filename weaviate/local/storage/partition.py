@@ -140,7 +140,10 @@ class Partition:
         self._remove_from_indexes(self.objects.pop(id))
 
     def note_spelling(self, stored: StoredObject, id: str) -> None:
-        """Record that a batch spelled an object's uuid as `id`, such as in uppercase, because a server indexes that."""
+        """Record that a batch spelled an object's uuid as `id`, for example in uppercase.
+
+        A real server indexes this spelling, and not the canonical uuid.
+        """
         self.spellings[stored.document] = id
         self.indexes.pop(_WRITTEN_IDS, None)
 
@@ -276,11 +279,11 @@ class TermIndex:
                 self.terms.remove(term)
 
     def having(self, term: Term) -> set[int]:
-        """Return the documents with a term. The caller must not change the set."""
+        """Return the document numbers of the objects with a term. The caller must not change the set."""
         return self.postings.get(term, set())
 
     def having_any(self, terms: Iterable[Term], enough: int | None = None) -> set[int]:
-        """Return the documents that have any of `terms`, which must be in the index.
+        """Return the document numbers of the objects that have any of `terms`, which must be in the index.
 
         Stops early at `enough` documents.
         """
@@ -294,7 +297,7 @@ class TermIndex:
     def between(
         self, low: Term | None, high: Term | None, *, with_low: bool, with_high: bool, enough: int | None = None
     ) -> set[int]:
-        """Return the documents with a term between `low` and `high`. A bound of None is open.
+        """Return the document numbers of the objects with a term between `low` and `high`. A bound of None is open.
 
         `with_low` and `with_high` include the bounds. The scan stops early when it has found `enough` documents.
         """

@@ -97,7 +97,10 @@ class SqliteJournal(Journal):
         self._write("DELETE FROM objects WHERE class = ?", (name,))
 
     def save_partition(self, class_name: str, tenant: str, status: str, partition: Partition) -> None:
-        """Write a partition's row: when it is new, or its status or its counts of removed texts have changed."""
+        """Insert or update the row of a partition, which is a tenant or a class without multi-tenancy.
+
+        The row has the status, the shard names, and the counts of removed texts that BM25 needs.
+        """
         self._write(
             "INSERT INTO partitions VALUES (?, ?, ?, ?, ?) ON CONFLICT (class, tenant)"
             " DO UPDATE SET status = excluded.status, texts_left = excluded.texts_left",
@@ -200,7 +203,7 @@ class OpenFiles:
         self._stores: dict[tuple[int, int] | None, Store] = {}
 
     def open(self, path: str, now: Callable[[], int]) -> Store:
-        """Return the shared store of a file, and open the file if needed.
+        """Return the shared store of a file. The file is opened unless this process already has it open.
 
         Each call needs a matching call of `close`.
         """

@@ -28,7 +28,10 @@ class Journal:
         """Record that a class was deleted with all its objects."""
 
     def save_partition(self, class_name: str, tenant: str, status: str, partition: Partition) -> None:
-        """Record a new partition, or a change of its status or of its counts of removed texts."""
+        """Record a new partition, which is a tenant or a class without multi-tenancy, or a change of the partition.
+
+        Its status can change, and so can its counts of removed texts, which BM25 needs.
+        """
 
     def drop_partition(self, class_name: str, tenant: str) -> None:
         """Record that a tenant was deleted with all its objects."""
@@ -152,7 +155,7 @@ class Store:
     def adopt(self, collection: Collection) -> None:
         """Add a class from another store, with all its objects.
 
-        The two stores then share it, so stop using one of them.
+        The class is not copied, so the two stores share its data. Only one of the stores may be used afterward.
         """
         self.collections[collection.name] = collection
         self.save_class(collection)
@@ -256,7 +259,8 @@ class Store:
     ) -> None:
         """Do the bookkeeping for an object that `new` replaces, or that is deleted if `new` is None.
 
-        Updates the stale index entries and BM25 statistics, and removes an outdated row from the journal.
+        Tracks the index entries that a real server would leave stale, and updates the BM25 statistics. Deletes the old
+        object's row from the file, unless `new` keeps its document number.
         """
         follow_write(collection, partition, old, new)
         if new is None or new.document != old.document:
