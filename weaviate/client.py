@@ -215,7 +215,10 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         return f"<weaviate.{type(self).__name__} {self._shown}>"
 
     def __getstate__(self) -> dict[str, Any]:
-        """Return all attributes except the resources. A copy creates its own, with an empty batch."""
+        """Return the attributes to pickle or copy, without resources such as `schema` and `batch`.
+
+        The new client creates its own resources, so its batch is empty.
+        """
         own = type(self)
         return {k: v for k, v in self.__dict__.items() if not isinstance(getattr(own, k, None), cached_property)}
 

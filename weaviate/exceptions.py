@@ -348,7 +348,7 @@ class MissingScopeException(WeaviateBaseError):
 
 
 class SchemaValidationException(WeaviateBaseError):
-    """A class definition is incomplete."""
+    """A class definition lacks its name, or has a data type from another language, such as "str"."""
 
 
 class MigrationError(WeaviateBaseError):
@@ -391,7 +391,7 @@ class AdditionalPropertiesException(WeaviateBaseError):
 
 
 class WeaviateStartUpError(WeaviateBaseError):
-    """The server did not become ready."""
+    """The server did not become ready or is older than 1.14, or the embedded server could not be installed or run."""
 
 
 class WeaviateEmbeddedInvalidVersion(WeaviateBaseError):

@@ -169,7 +169,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
             self._counts = actor.remote()
 
     def _named_columns(self) -> list[tuple[str, str]]:
-        """Return each column or path that an argument names, after the name of that argument."""
+        """Return a pair (argument, column) for each column or path that an argument names, such as ("uuid", "isbn")."""
         vectors = self._vector.values() if isinstance(self._vector, Mapping) else [self._vector]
         by_argument = {
             "uuid": [] if self._uuid == CONTENT else [self._uuid],
@@ -342,7 +342,10 @@ class WeaviateDatasource(Datasource):
 
     @cached_property
     def _count(self) -> int:
-        """The number of matches. With `exact`, which the server can't count, the number of all objects."""
+        """The number of objects that match the filter.
+
+        With `exact`, this is the number of all objects, because the server can't count matches of whole texts.
+        """
         where = None if self._options.get("exact") else self._options.get("where")
         connection = self._client._connection  # pyright: ignore[reportPrivateUsage]
         tenant = tenant_of(self._tenant, connection.tenant)

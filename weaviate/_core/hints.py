@@ -98,7 +98,7 @@ _ADVICE = (
 
 
 def with_regeneration(message: str) -> str:
-    """Append advice on regenerating the API package to an error about a name that the generated tables lack."""
+    """Append the advice to run `weaviate-codegen all` to an error about a name that a newer server may know."""
     advice = "If a newer server has it, run `weaviate-codegen all` and pass the package as Client(url, api=...)"
     return f"{message}{'' if message.endswith('?') else '.'} {advice}"
 

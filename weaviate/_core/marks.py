@@ -29,12 +29,19 @@ CHECKPOINT_UUID = "00000000-0000-4000-8000-000000000001"
 
 
 def alias_mark(alias: str, name: str) -> str:
-    """Return the mark that says that `schema.apply` made `alias` for the class `name`."""
+    """Return the mark that says that `schema.apply` made `alias` for the class `name`.
+
+    A mark is a word that `schema.apply` stores in the stopword settings of a class, to recognize the class later.
+    """
     return f"{_ALIAS}{alias}={name}"
 
 
 def copy_mark(request: str, name: str) -> str:
-    """Return the mark that says that the class `name` is a migration's copy. `request` is the wanted class's digest."""
+    """Return the mark that says that the class `name` is a migration's copy.
+
+    A mark is a word that `schema.apply` stores in the stopword settings of a class. `request` is a hash that identifies
+    the migration by its wanted class definition.
+    """
     return f"{_COPY}{request[:12]}={name}"
 
 
@@ -44,13 +51,19 @@ def marks_of(definition: Mapping[str, Any]) -> list[str]:
 
 
 def marked_alias(definition: Mapping[str, Any]) -> str | None:
-    """Return the alias that `schema.apply` made or will make for a class, or None if the class has no alias mark."""
+    """Return the alias that `schema.apply` made or will make for a class, as the class's definition records it.
+
+    Return None if the definition records no alias.
+    """
     marks = [word for word in marks_of(definition) if word.startswith(_ALIAS)]
     return marks[0].removeprefix(_ALIAS).partition("=")[0] if marks else None
 
 
 def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
-    """Return a class definition whose `schema.apply` marks are replaced by `marks`."""
+    """Return a class definition whose `schema.apply` marks are replaced by `marks`.
+
+    A mark is a word in `stopwords.removals` by which `schema.apply` recognizes a class that it has created.
+    """
     words = [*(word for word in _removals(definition) if not _is_mark(word)), *marks]
     if words == _removals(definition):
         return definition
@@ -60,7 +73,10 @@ def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
 
 
 def under_alias(definition: JsonObject) -> JsonObject:
-    """Return a class definition without marks, and renamed to its alias if `schema.apply` made one for it."""
+    """Return a class definition without the marker words that `schema.apply` stores in its stopword settings.
+
+    If `schema.apply` made an alias for the class, the alias replaces the class name.
+    """
     return with_marks(definition, ()) | {"class": marked_alias(definition) or definition["class"]}
 
 

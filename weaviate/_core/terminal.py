@@ -46,7 +46,8 @@ def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool =
     These are passwords in URLs, and the values of header options and of options such as `--api-key`.
 
     `are_valid` means that the arguments were parsed without an error. Then only passwords in URLs and an unquoted
-    `--header Name: key` are hidden. The shell splits that header in two, and its key was taken for a file name.
+    `--header Name: key` are hidden. The shell splits that header in two, so the parser takes the key for a file name,
+    which an error may then show.
     """
     words = [part for word in arguments for part in (word.split("=", 1) if word.startswith("-") else [word])]
     secrets = [found[1] for word in words if (found := _PASSWORD_IN_URL.match(word))]

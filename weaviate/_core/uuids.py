@@ -62,7 +62,7 @@ def are_canonical(uuids: Sequence[str]) -> bool:
 
 
 def is_uuid(value: Any) -> bool:
-    """Return True for everything that can be the uuid of an object."""
+    """Return True for a `uuid.UUID`, and for a string that is a uuid, a beacon or the URL of an object."""
     if isinstance(value, UUID):
         return True
     try:

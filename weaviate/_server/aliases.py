@@ -48,8 +48,9 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
     """Return the definitions of classes with the names that programs use, keyed by their names on the server.
 
     After `schema.apply`, programs reach a class such as `Article_v2` through the alias `Article`. The returned
-    definition then has `"class": "Article"`, and no marks. A class that is the target of a cross-reference keeps its
-    own name, because a cross-reference can't point to an alias.
+    definition then has `"class": "Article"`, and lacks the markers that `schema.apply` stores among the stopword
+    settings. A class that is the target of a cross-reference keeps its own name, because a cross-reference can't point
+    to an alias.
     """
     referenced = referred_classes(*classes)
     known: dict[str, JsonObject] = {}
@@ -71,6 +72,8 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
 
 def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
     """Choose the class for a call that has only a uuid, so that the call does not reach the copy of a migration.
+
+    While `schema.apply` migrates a class, a second class holds copies of its objects under the same uuids.
 
     Return None if the request can be sent without a class name, for example because no migration is unfinished. If no
     class other than a copy has the object, return a class that lacks the object, so that the call finds nothing.
@@ -103,7 +106,7 @@ def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
 
 
 def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
-    """Map each unused copy of an unfinished migration to the class that programs currently use."""
+    """Map the destination class of each unfinished migration to the class that programs still use."""
     originals: dict[str, str] = {}
     for name, definition in classes.items():
         if definition.get("description") != CHECKPOINT_MARK:

@@ -38,7 +38,10 @@ _MOST_ENTRIES = 256
 
 
 class ClassNotLoadedError(UnexpectedStatusCodeException):
-    """A starting node returned status 404 because it has not loaded the class yet. Jobs retry after this error."""
+    """A starting node returned status 404 because it has not loaded the class yet.
+
+    Long-running calls, such as imports and exports, retry after this error.
+    """
 
     @classmethod
     def of(cls, name: str, response: HasStatusAndBody) -> ClassNotLoadedError:
@@ -68,8 +71,8 @@ def class_exists(name: str) -> Flow[bool]:
 def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     """Return the definition of a class. Raise `ClassNotFoundError` if the class does not exist.
 
-    With `suggest`, status 404 causes more lookups: `name` may be an alias that this node has not loaded, and otherwise
-    the error suggests the most similar class name.
+    With `suggest`, a name that is not found is also looked up as an alias, because the node may not have loaded its
+    aliases yet. If the name is not an alias either, the error suggests the most similar class name.
     """
     response = yield operations.schema_objects_get.build(name)
     is_missing = response.status_code == 404

@@ -58,7 +58,7 @@ _LOG = logging.getLogger("weaviate")
 
 @dataclass
 class Attempts:
-    """The retry state of one request of a job.
+    """The retry state of one request of a job, which is a long-running call such as an import or an export.
 
     * `class_name`: if set, a "not found" error is checked before it is raised, because a node that is still loading
       this class also returns that error.
@@ -75,7 +75,7 @@ class Attempts:
 
 
 class Patience:
-    """The retry policy of one job, shared by all workers of the job.
+    """The retry policy of one job (a long-running call such as an import), shared by all workers of the job.
 
     `job` names the job in the log, for example "the import". After one wait has timed out, later requests fail without
     that wait, until a request succeeds again.
@@ -273,7 +273,7 @@ def outage_of(error: BaseException) -> Outcome | None:
 
 
 def may_pass(error: BaseException) -> bool:
-    """Return True if an error is transient, so that a job retries after it."""
+    """Return True if an error is transient, so that a long-running call such as an import retries after it."""
     return outage_of(error) is not None or bool(_retry_limit(error))
 
 
@@ -323,8 +323,8 @@ def _may_be_node_restart(error: WeaviateBaseError) -> bool:
 def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:
     """Return True if a "not found" error comes from a node that is still loading the class `name`.
 
-    Return None if the class does not exist. If the error says that the class is missing although the leader has it,
-    that is proof enough, and the client needs no permission to read the nodes.
+    Return None if the class does not exist. If the error says that the class is missing although the cluster's leader
+    has it, return True without reading the status of the nodes, which needs a separate permission.
     """
     with suppress(WeaviateBaseError):
         if is_class_missing(str(error), name) and (yield from visible_class(name)):

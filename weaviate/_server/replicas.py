@@ -52,7 +52,8 @@ _DIGITS_BEFORE_HYPHENS = frozenset({8, 12, 16, 20})
 _MOST_SPELLINGS = 8
 """Above this number of spellings, a prefix drops its unused spellings before it is split.
 
-Each letter in a prefix doubles the number of spellings.
+The prefix is the start of a uuid, and its spellings differ in case and hyphens. Each letter in a prefix doubles the
+number of spellings.
 """
 
 _MOST_USED_SPELLINGS = 256
@@ -127,8 +128,9 @@ def read_replicas(name: str, *, only_healthy: bool = True) -> Flow[list[Replica]
 def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> Flow[T | None]:
     """Run the flow `comparison`, and check before and after it that all replicas of the class respond.
 
-    The checks are needed because a dry run silently skips nodes that are down. Raise `ReplicasUnknownError` if a
-    replica does not respond. For a class without replication, return None without running the comparison.
+    The checks are needed because the comparison uses dry runs of a batch delete, which silently skip nodes that are
+    down. Raise `ReplicasUnknownError` if a replica does not respond. For a class without replication, return None
+    without running the comparison.
     """
     if replication_factor(definition) == 1:
         return None
@@ -144,7 +146,7 @@ def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> F
 
 
 def check_version(name: str, version: str) -> None:
-    """Raise `ComparisonRefusedError` if the server is so old that its dry runs may ask only one replica."""
+    """Raise `ComparisonRefusedError` if the server is so old that a dry run of a delete may ask only one replica."""
     if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
         raise ComparisonRefusedError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
 

@@ -146,7 +146,7 @@ class Backup:
     def get_all(self, backend: str) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
 
-        Needs server 1.30.12, or 1.31.5 and later.
+        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later.
         """
         _, storage = _check_place("", backend)
         require_server("1.30.12, 1.31.5", "backup.get_all", self._connection.server_version)
@@ -256,7 +256,8 @@ def send_with_stored_names(
 ) -> Flow[Response]:
     """Start a backup or restore, with aliases in the body replaced by class names, and return the response.
 
-    `stored_names` resolves aliases. `exclude` is resolved first, and `include` only after the server returns 422.
+    `stored_names` resolves aliases. The names in `exclude` are resolved before the request. The names in `include` are
+    resolved only if the server returns 422, and the request is then sent again if a name has changed.
     """
     if body["exclude"]:
         body = body | {"exclude": (yield from stored_names(body["exclude"]))}

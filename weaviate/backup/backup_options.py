@@ -101,7 +101,8 @@ def options_body(options: Mapping[str, Any], kind: type, server_version: str) ->
 def with_extra_body(body: JsonObject, extra: object, place: str = "extra_body") -> JsonObject:
     """Return a request body with the fields of `extra` merged in, at any depth.
 
-    Raises `ValueError` if `extra` would replace an existing field, because the call relies on those while it waits.
+    Raises `ValueError` if `extra` would replace an existing field. Such a field must be set through the method's own
+    argument.
     """
     if extra is None:
         return body

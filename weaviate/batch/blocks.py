@@ -46,7 +46,7 @@ EngineT = TypeVar("EngineT", bound=Engine)
 
 @dataclass(slots=True, eq=False)
 class Block:
-    """The state of one outermost `with` statement of a thread or task.
+    """The state of one outermost `with client.batch` statement of a thread or task.
 
     Context variables keep a block alive after its end, so it must not hold a strong reference to an engine or client.
     """
@@ -63,7 +63,7 @@ class Block:
 
 @dataclass(slots=True, eq=False)
 class _NextBlockSettings:
-    """Settings that a thread or task has set outside of a block, and that apply to its next block."""
+    """Settings that a thread or task has set outside of `with client.batch`, and that apply to its next such block."""
 
     blocks: weakref.ref[Any]
     owner: weakref.ref[Any]
@@ -83,7 +83,8 @@ _instances: weakref.WeakSet[Blocks[Any]] = weakref.WeakSet()
 class Blocks(Generic[EngineT]):
     """The blocks of one batch, and the engines that send their items. This class is thread-safe.
 
-    The first open block uses the shared engine, and each block that overlaps with it gets an engine of its own.
+    A block is the outermost `with client.batch` statement of a thread or task. The first open block uses the batch's
+    default engine, which is called the shared engine, and each block that overlaps with it gets an engine of its own.
 
     Many methods have the argument `bound`. If the user's call was made on the object from `with client.batch as batch`,
     `bound` is the block of that statement. Otherwise it is None.
@@ -124,9 +125,9 @@ class Blocks(Generic[EngineT]):
     # The block of a call
 
     def engine(self, bound: Block | None) -> EngineT:
-        """Return the engine of the caller's block.
+        """Return the engine (the queue and its sender) of the caller's `with client.batch` block.
 
-        A caller without a block gets the engine of the only open block, or else the shared engine.
+        A caller without a block gets the engine of the only open block, or else the batch's default engine.
         """
         if not self.have_overlapped:
             return self._shared
@@ -137,7 +138,8 @@ class Blocks(Generic[EngineT]):
     def engine_for_adding(self, bound: Block | None) -> EngineT:
         """Return the engine that a new item must be added to.
 
-        If `have_overlapped` is True, the caller must call `added` after it has added the item.
+        If two `with` blocks were ever open at the same time (`have_overlapped`), the caller must call `added` after it
+        has added the item.
         """
         if not self.have_overlapped:
             entered = _entered.get()
@@ -173,7 +175,8 @@ class Blocks(Generic[EngineT]):
     def unowned(self, bound: Block | None) -> list[EngineT]:
         """Return the other engines that have unsent items which may belong to the caller.
 
-        For a caller in a block, these are the unowned engines. For a caller without a block, all other engines count.
+        For a caller in a `with` block, these are the engines with items that no open block is responsible for. For a
+        caller without a block, all other engines count.
         """
         with self._lock:
             return self._to_wait_for(self._unowned if self._known_block(bound) else self._engines(), bound)
@@ -207,14 +210,22 @@ class Blocks(Generic[EngineT]):
         return next((block for block in self._in_context() if block.levels and block.owner() is caller), None)
 
     def _known_block(self, bound: Block | None) -> Block | None:
-        """Return the caller's own open block, or else an open block that is bound or inherited, or else None."""
+        """Return the open `with` block that a call belongs to, or None if no such block is known.
+
+        The block that the caller's thread or task has opened comes first. The next choice is `bound`, the block of the
+        object from `with client.batch as batch`. The last choice is a block in the caller's inherited context.
+        """
         candidates = self._in_context()
         if candidates and bound in {None, candidates[0]} and candidates[0].levels and calling_back.get() is None:
             return candidates[0]
         return self._own_block() or next((block for block in (bound, *candidates) if block in self._open), None)
 
     def _fallback_block(self) -> Block | None:
-        """Return the block for a caller that has none: the only open block, or else the one with the shared engine."""
+        """Return the `with` block for a caller that has none, or None if no block is suitable.
+
+        If exactly one block is open, return that block. Otherwise return the open block that uses the batch's default
+        engine.
+        """
         return next(iter(self._open)) if len(self._open) == 1 else self._first
 
     # Settings
@@ -333,7 +344,7 @@ class Blocks(Generic[EngineT]):
         return block
 
     def _earlier_failures(self, caller: object, frame: object) -> Report:
-        """Return the failures from before a new block that its caller is allowed to see."""
+        """Return the report that a new `with` block starts with: the earlier failures that its caller may see."""
         last = next(iter(self._in_context()), None)
         is_main = caller is threading.main_thread()
         outside = Report(self._shared.queue.failures())
@@ -347,8 +358,8 @@ class Blocks(Generic[EngineT]):
     def _add_to_history(self, report: Report) -> None:
         """Add a report to the history that callers without a block see.
 
-        Once blocks have overlapped, the history is trimmed. A web service never reads it, so it would grow without
-        limit.
+        Once two `with` blocks have been open at the same time, the history lists only the most recent failures. A web
+        service never reads the history, so it would otherwise grow without limit.
         """
         is_growing = self.have_overlapped and report.failures
         self._history = (self._history.trimmed() if is_growing else self._history) + report
@@ -405,7 +416,10 @@ class Blocks(Generic[EngineT]):
             return own.failures, unowned
 
     def _release_unowned(self) -> tuple[Failure, ...]:
-        """Release the unowned engines that have sent all items. Return their failures, unless a block reports them."""
+        """Stop tracking the engines that had items outside of any `with` block and have now sent all their items.
+
+        Return the failures of these engines. An engine that an open block uses keeps its failures for that block.
+        """
         done = [engine for engine in self._unowned if engine.queue.is_empty]
         self._unowned.difference_update(done)
         report = sum((engine.queue.take_report() for engine in done if not self.is_in_block(engine)), Report())
@@ -436,7 +450,9 @@ class Blocks(Generic[EngineT]):
 def only_for_block() -> Generator[None]:
     """Mark the settings that are set inside this context manager as coming from `client.batch(...)`.
 
-    A context variable is needed because `client.batch(...)` calls `configure`, which users can override.
+    Such settings are meant for the caller's own `with` block, whereas settings from a direct call of `configure` also
+    apply to the later blocks of other threads. A context variable is needed because `client.batch(...)` calls
+    `configure`, which users can override.
     """
     token = _only_for_block.set(True)
     try:

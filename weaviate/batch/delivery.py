@@ -75,7 +75,7 @@ _SLOW_SECONDS = 10.0
 _LATE_WAITS = 8
 """The time that references are held back after a timeout, as a multiple of the first retry delay: 16 s by default.
 
-After twice that time, the batch checks the items that a late write could have duplicated or overwritten.
+After twice that time, the batch checks the items that the timed-out request could have duplicated or overwritten.
 """
 
 _DOUBLED = "stored twice: the server carried out a request after it had timed out and was sent again"
@@ -91,7 +91,8 @@ class Chunk:
     """Items that are sent in one request, with the number of retries that they have had for each kind of error.
 
     After a gRPC message has failed, `fallback` makes the next attempt use the REST API. If `check_at` is set, the items
-    were already stored, but a late write may still affect them. They are looked up at that time.
+    were already stored, but an earlier request that timed out may still overwrite or duplicate them. They are looked up
+    at that time.
     """
 
     items: list[Item]
@@ -328,7 +329,8 @@ class Delivery:
     def _mark_stored(self, items: Sequence[Item]) -> list[Chunk]:
         """Mark the items that the server has accepted as stored, except items that a late write may still affect.
 
-        Return a list with one chunk of these items, which are checked later, or an empty list.
+        A late write is an earlier request that has timed out, but that the server may still carry out. Return a list
+        with one chunk of the items that it may affect, which are looked up later. The list is empty if there are none.
         """
         threatened = self._queue.late.threatened(items, self._connection.clock())
         self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
@@ -393,8 +395,9 @@ class Delivery:
     def _check_late_writes(self, chunk: Chunk, at: float) -> Steps[None]:
         """Wait until the time `at`, when no late write is expected any more, and look up the items of the chunk.
 
-        Items that the server still has are marked as stored. Items that a late write has overwritten stay in the chunk,
-        and are sent again.
+        A late write is an earlier request that has timed out, but that the server may still carry out. Items that the
+        server still has are marked as stored. Items that a late write has overwritten stay in the chunk, and are sent
+        again.
         """
         yield from self._pause(max(0.0, at - self._connection.clock()))
         if chunk.items[0].kind == "object":
@@ -407,7 +410,8 @@ class Delivery:
     def _wait_for_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
         """Before the last retry, wait for the server to come back if it is down.
 
-        This applies only if the program uses the default number of retries.
+        The first time that the server is found down, the chunk gets all its retries again. This applies only if the
+        program uses the default number of retries.
         """
         if isinstance(error, WeaviateTimeoutError):
             used = chunk.timeouts
@@ -469,7 +473,7 @@ class Delivery:
         self._queue.mark_failed(chunk.items, str(error), getattr(error, "status_code", None))
 
     def _look_up(self, objects: list[Item]) -> Steps[None]:
-        """Look up objects after an unclear outcome, and mark the ones that the server has as stored.
+        """Look up objects that a failed request may have stored. Mark each object that is found as stored.
 
         All lookups together take at most one read timeout. Objects that were not looked up by then are sent again. If
         several objects have the same uuid and one of them is not found, all are sent again, so that the last one wins.
@@ -492,7 +496,7 @@ class Delivery:
         return (yield from has_object(self._limited_connection(until), item, self._settings.consistency_level))
 
     def _drop_references(self, chunk: Chunk) -> Steps[None]:
-        """Remove the references from a chunk that must not be sent.
+        """Check the references of a chunk, and remove each reference that must not be sent.
 
         A reference that an earlier attempt has stored is marked as stored, because sending it again would duplicate it.
         A reference fails if its source object or target object was not stored.
@@ -513,7 +517,7 @@ class Delivery:
         chunk.items = _in_flight(chunk.items)
 
     def _look_up_references(self, items: list[Item], *, may_be_doubled: bool = False) -> Steps[None]:
-        """Look up references, and mark the ones that the server has as stored.
+        """Look up references on the server. Mark each reference that is found as stored.
 
         Equal references are counted: if the server has one copy, only one item is marked. With `may_be_doubled=True`, a
         resent reference fails if the server has more copies than this delivery contains.

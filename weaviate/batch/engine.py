@@ -97,7 +97,7 @@ class Engine:
         self._patience = Patience(self.connection, "the import")
 
     def _new_block_patience(self) -> Patience:
-        """Return the restart policy for a `with` block, which waits only after the block's first response.
+        """Return a `with` block's retry policy, which waits for a server restart only once a request has succeeded.
 
         A block may be part of a web request, which should fail fast if the server is already down.
         """
@@ -140,7 +140,10 @@ class Engine:
         return not needs_results and self.connection.apis.has_messages
 
     def forget_finished(self) -> Report:
-        """Reset the counts, failures and restart policy for a new block. Return the previous counts and failures."""
+        """Prepare for a new `with` block, and return the previous counts and failures.
+
+        This resets the counts, the failures, and the policy that waits for a server restart.
+        """
         self._patience = self._new_block_patience()
         self._printed = 0
         return self.queue.forget_finished()
@@ -254,7 +257,10 @@ class Engine:
             self.queue.release(items)
 
     def _steps(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Steps[Result]:
-        """Deliver items that were taken from the queue, and return the result. Poll the load of the nodes when due."""
+        """Send items that were taken from the queue, and return the result.
+
+        If no request failed and `until` is None, also poll the load of the nodes, at most once in `POLL_SECONDS`.
+        """
         delivery = Delivery(
             self.connection,
             self.queue,

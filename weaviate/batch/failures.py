@@ -22,7 +22,10 @@ MAX_UNREAD = 10_000
 """The maximum number of failures from earlier blocks that are kept if the program has not read them."""
 
 MAX_HANDLED = 100
-"""The maximum number of already read or called-back failures that are kept once blocks have overlapped."""
+"""The maximum number of failures that are kept after the program has read them or a callback has received them.
+
+This limit applies once two `with` blocks have been open at the same time.
+"""
 
 _NOTHING = BatchSnapshot(0, 0, 0, 0, 0, 0)
 
@@ -53,7 +56,7 @@ class _Unlisted:
 
 @dataclass(frozen=True)
 class Report:
-    """The failures and item counts of one or more blocks. Reports are combined with `+`."""
+    """The failures and item counts of one or more `with client.batch` blocks. Reports are combined with `+`."""
 
     failures: tuple[Failure, ...] = ()
     counts: BatchSnapshot = _NOTHING
@@ -69,18 +72,18 @@ class Report:
 
     @cached_property
     def _withdrawable_after_reading(self) -> list[Failure]:
-        """Mark all failures as read, and return the ones that can still be withdrawn."""
+        """Mark all failures as read, and return the failures that are removed if their item is added again."""
         self.read_unlisted()
         read(self.failures)
         return [each for each in self.failures if each.keys]
 
     def read_unlisted(self) -> None:
-        """Mark the failures that are only counted as read, so that the next block discards them."""
+        """Mark the failures that have only a count and no details as read, so the next `with` block discards them."""
         for each in self.unlisted:
             each.is_read = True
 
     def unread(self) -> Report:
-        """Return the report that the next block starts with: the failures that are still unread, and no item counts."""
+        """Return the report that the next `with` block starts with: the unread failures, and no item counts."""
         failures = tuple(each for each in self.failures if not (each.is_read or each.is_withdrawn))
         unread = Report(failures, unlisted=tuple(each for each in self.unlisted if not each.is_read))
         return unread._without(failures[:-MAX_UNREAD])
@@ -109,9 +112,10 @@ def sum_of(first: BatchSnapshot, second: BatchSnapshot) -> BatchSnapshot:
 
 
 def read(failures: Iterable[Failure], kind: Kind | None = None) -> list[FailedItem]:
-    """Return the failed items, optionally of one kind only, and mark them as read. Withdrawn failures are skipped.
+    """Return the failed items, optionally of one kind only, and mark them as read.
 
-    The next block discards failures that were read.
+    A failure that was withdrawn, because its item was added again, is skipped. The next `with` block discards failures
+    that were read.
     """
     found = [each for each in failures if not each.is_withdrawn and kind in {None, each.item.kind}]
     for failure in found:

@@ -158,8 +158,8 @@ class Deletion:
     def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
         """Delete the objects with these uuids, which were found by comparing whole texts.
 
-        Where possible, the request also includes the filter that found the candidates. This spares objects that another
-        program has changed so that they no longer match that filter.
+        The request also includes the filter that found the candidates. This spares objects that another program has
+        changed so that they no longer match that filter. A filter on a cross-reference is not included.
         """
         from weaviate._query.conditions import by_uuids
         from weaviate.gql.where import rest_where
@@ -177,7 +177,8 @@ class Deletion:
     def _with_workarounds(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
         """Return a deletion whose filter has the workarounds for server bugs, and True if the filter is provisional.
 
-        See `RightFilter` for provisional filters. `among` restricts the filter to the objects with these uuids.
+        A provisional filter may wrongly match an object that is written later, so the caller must list the matches
+        first, and delete them by uuid. `among` restricts the filter to the objects with these uuids.
         """
         from weaviate._query.stages import QueryApi
         from weaviate.gql.where import rest_where

@@ -222,8 +222,9 @@ class ReferenceKey(NamedTuple):
 class LateWrites:
     """Tracks the items of requests that timed out, but that a stalled node may still store. This is thread-safe.
 
-    A late write of a reference duplicates the reference that was sent again. A late write of an object overwrites all
-    that was written to the object since: its cross-references, and later objects with the same uuid.
+    If the node stores an item after the timeout, that is a late write. A late write of a reference duplicates the
+    reference that was sent again. A late write of an object overwrites all that was written to the object since: its
+    cross-references, and later objects with the same uuid.
     """
 
     def __init__(self) -> None:
@@ -236,14 +237,17 @@ class LateWrites:
             self._expected |= {_late_key(item): (item.sequence, until) for item in items}
 
     def arrived(self, items: Iterable[Item]) -> None:
-        """Stop expecting a late write for these items, because a lookup has found them on the server."""
+        """Stop expecting a timed-out request to store these items, because a lookup has found them on the server."""
         with self._lock:
             for item in items:
                 if self._expected.get(_late_key(item), (0, 0.0))[0] == item.sequence:
                     del self._expected[_late_key(item)]
 
     def threatened(self, items: Iterable[Item], now: float) -> dict[Item, float]:
-        """Return the items that a late write can still duplicate or overwrite. Each maps to the time when that ends."""
+        """Return the items that an earlier, timed-out request can still duplicate or overwrite.
+
+        Each item maps to the time after which the server is no longer expected to carry out that request.
+        """
         if not self._expected:
             return {}
         with self._lock:

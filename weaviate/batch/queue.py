@@ -102,7 +102,7 @@ class ItemQueue:
             self._waiting["object"] += items
 
     def add_failed(self, item: FailedItem, keys: tuple[object, ...] = ()) -> int:
-        """Record an item that can't be sent as added and failed. Return the serial number of the failure."""
+        """Count an item that can't be sent as both added and failed. Return the serial number of the failure."""
         failure = Failure(item, keys)
         with self._lock:
             self.last_failure += 1
@@ -287,9 +287,10 @@ class ItemQueue:
     def mark_failed(
         self, items: Iterable[Item], reason: str, status: int | None = None, *, called_back: bool = False
     ) -> None:
-        """Mark items in flight as failed. A doubtful item, which an earlier request may have stored, becomes unknown.
+        """Mark items in flight as failed.
 
-        `called_back=True` records that the user's callback receives the failure.
+        If an earlier request may have stored an item, its outcome is recorded as unknown instead. `called_back=True`
+        records that the user's callback receives the failure.
         """
         with self.changed:
             for item in items:
@@ -325,7 +326,7 @@ class ItemQueue:
         self._unknown += unknown
 
     def _index(self, sequence: int) -> int:
-        """Return the number of items that were added before the item `sequence`, since the start of its block."""
+        """Return the number of items that were added before the item `sequence`, since its `with` block began."""
         return self._older_indexes.get(sequence, sequence - self._start - 1)
 
     def missing_end(self, reference: Item) -> str | None:

@@ -29,9 +29,9 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
 
 MAX_MISSED_LOOKUPS = 1000
-"""The number of lookups that may find nothing, after which items in doubt are reported as unknown without a lookup.
+"""The number of lookups that may find nothing, after which possibly failed items are reported as unknown.
 
-Without this limit, a full disk would cause a request for every row.
+These items are not looked up. Without this limit, a full disk would cause a request for every row.
 """
 
 
@@ -52,10 +52,11 @@ class SilenceCheck:
         self._has_failed = False
 
     def corrected(self, answers: list[Answer]) -> Steps[list[Answer]]:
-        """Return the answers, with an error added for each item in doubt that the server turns out not to have.
+        """Return the answers, with an error added for each item that was reported as stored but is not found.
 
-        Such an item gets the error of the item that caused the doubt, so it is retried only if that error is retried.
-        An item that could not be looked up is also marked as doubtful.
+        Only items that may have failed along with another item are checked. A missing item gets the error of that other
+        item, so it is retried only if that error is retried. If an item gets the error because its lookup failed, the
+        item is also marked as possibly stored (`doubtful`).
         """
         doubts = _in_doubt(answers)
         if not doubts or self._connect(self._end).apis.is_local_mode:  # local mode has an error for each item

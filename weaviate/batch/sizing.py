@@ -71,7 +71,11 @@ class Sizer:
         self.failed_splits = Counter[str]()
         """For each class, the number of times that rejected objects were split in halves since an object was stored."""
         self.missed_lookups = 0
-        """The number of items in doubt that lookups did not find, since the last response without an item in doubt."""
+        """The number of items that were reported as stored, but that lookups did not find.
+
+        Items are looked up if they may have failed along with another item. A response without such items resets the
+        count.
+        """
         rate = settings.objects_per_minute
         self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)
         self._resize("object", size)
@@ -79,7 +83,8 @@ class Sizer:
     def most(self, kind: Kind) -> int:
         """Return the hard limit for the number of items in a request.
 
-        With `objects_per_minute`, a request has at most one second's worth of objects. Otherwise there is no limit.
+        With `objects_per_minute`, a request has at most one second's worth of objects. For references, and without that
+        setting, the result is `sys.maxsize`.
         """
         return self._most_objects if kind == "object" else sys.maxsize
 

@@ -1,4 +1,4 @@
-"""Threads that send the items of a batch."""
+"""The synchronous batch engine, which sends items in the caller's thread or in worker threads."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ class ThreadEngine(Engine):
     def send_in_background(self) -> None:
         """Use a worker thread even with `num_workers=1`, so that the caller can encode the next request meanwhile.
 
-        This has no effect if a user's callback, transport or local-mode vectorizer could then run outside the user's
-        thread.
+        This has no effect in local mode, or if the user has set a callback or a transport. The user's code would
+        otherwise run in another thread.
         """
         runs_user_code = self.connection.is_in_process or self.connection.has_user_transport
         self._in_background = not (runs_user_code or self.settings.has_own_callback)

@@ -129,7 +129,7 @@ class BaseConnection:
 
     @property
     def origin(self) -> Self:
-        """The connection that is opened and closed.
+        """The connection that an asyncio client opens and closes on behalf of this connection.
 
         For an asyncio connection made by `with_options`, this is the original connection. Otherwise it is `self`.
         """
@@ -149,7 +149,7 @@ class BaseConnection:
     def has_message_api(self) -> bool:
         """True if the server's version has the message API (gRPC messages over HTTP).
 
-        An operator may have disabled it.
+        Only the version is checked, so this is also True for a server whose settings disable that API.
         """
         return self.apis.release >= FIRST_WITH_MESSAGES
 
@@ -306,7 +306,8 @@ class BaseConnection:
     def ask_over_tls(self, request: Request) -> Steps[Response | None]:
         """Send a request to the same host and port over https, to find out whether the server expects TLS.
 
-        The client's headers are not added. Return None if no response arrives, or if the transport can't do this.
+        The client's headers are not added. Return None if no response arrives, or if the transport has no method
+        `over_tls`.
         """
         over_tls = getattr(self._transport, "over_tls", None)
         if over_tls is None:

@@ -74,7 +74,7 @@ class Connection(BaseConnection):
         self._sleep(seconds)
 
     def close(self) -> None:
-        """Close the transport, unless another connection owns it."""
+        """Close the transport. Do nothing for a copy from `with_options`, which shares the original's transport."""
         if self._owns_transport:
             self._transport.close()
 
@@ -190,7 +190,7 @@ class AsyncConnection(BaseConnection):
         return await drive_async(steps)
 
     async def close(self) -> None:
-        """Close the transport, unless another connection owns it."""
+        """Close the transport. Do nothing for a copy from `with_options`, which shares the original's transport."""
         if self._owns_transport:
             transport, self._transport = self._transport, _NotConnected()
             await transport.close()

@@ -243,7 +243,7 @@ def warn_of_rounded_integers(properties: Any) -> None:
 
 
 def _warn_of_rounding(value: Any, place: str) -> None:
-    """Warn about the first integer of each property that a 64-bit float can't hold."""
+    """Warn about integers that a 64-bit float can't hold exactly, at most once per property path and process."""
     if (
         type(value) is int
         and value.bit_length() < sys.float_info.max_exp

@@ -40,8 +40,8 @@ class Fallback:
         """Run a flow that sends messages. Return a `Fallback` and the flow's result, which is None to fall back.
 
         `falls_back` gets a failed response or a connection error, and returns True to fall back. By default, the caller
-        falls back after `MessagesUnavailableError`, and after a connection error if messages don't seem to reach the
-        server. Other failures are raised.
+        falls back after `MessagesUnavailableError`, and after a connection error if the message API has never answered
+        or did not answer the previous message either. Other failures are raised.
         """
         try:
             return cls(), (yield from messages)
@@ -56,13 +56,17 @@ class Fallback:
             return cls(error.with_traceback(None)), None
 
     def after(self, apis: ServerApis, outcome: Outcome) -> Fallback:
-        """Return a `Fallback` that records `outcome` if that failure calls for the other API, else return `self`.
+        """Return a new `Fallback` that records `outcome` if the caller should now use GraphQL or REST, else `self`.
 
         This replaces `attempt` for a caller that sends and retries its own messages.
         """
         return Fallback(outcome) if apis.needs_fallback(outcome) else self
 
     def report_success(self, apis: ServerApis) -> None:
-        """Report that GraphQL or REST succeeded. If a message failed before, `apis` may pause the use of messages."""
+        """Report that GraphQL or REST succeeded in place of the message whose failure this object records.
+
+        If the message API did not answer that message, the client stops sending messages for 30 seconds to 10 minutes.
+        `ServerApis.saw_fallback_work` has the exceptions. This method does nothing if `failure` is None.
+        """
         if self.failure is not None:
             apis.saw_fallback_work(self.failure)

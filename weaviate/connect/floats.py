@@ -130,7 +130,8 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
     def shortest_floats(vectors: Sequence[bytes]) -> list[list[Any]]:
         """Unpack vectors, and round each 32-bit float to the shortest decimal that identifies it.
 
-        The number of decimal places depends on the float's exponent. If that number is too small, one more is used.
+        The number of decimal places depends on the float's exponent. If the rounded decimal would give another 32-bit
+        float, one more decimal place is used.
         """
         floats = from_buffer(b"".join(vectors), "<f4")
         exact, scale = floats.astype(float), scales.take(floats.view("<u4") >> 23)

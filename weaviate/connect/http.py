@@ -51,8 +51,8 @@ ERRORS = (*_TIMEOUTS, *_NOT_SENT, httpcore2.NetworkError, httpcore2.ProtocolErro
 class HttpTranslation:
     """The base of both HTTP transports. It converts requests, responses and errors to and from httpcore2.
 
-    An idle connection is reused for `keep_alive` seconds, and for longer by idempotent reads. With `keep_alive=0`, each
-    connection is closed after one request.
+    An idle connection is reused for `keep_alive` seconds, and idempotent reads reuse it for up to two minutes. With
+    `keep_alive=0`, each connection is closed after one request.
     """
 
     _new_pools: ClassVar[type]
@@ -160,7 +160,8 @@ class HttpTranslation:
 def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
     """Return headers as a dict, with the values of a repeated header joined by commas.
 
-    Set-Cookie values are joined by newlines, because they can contain commas.
+    Names are lowercased, and equal values of a header are kept only once. Set-Cookie values are joined by newlines,
+    because they can contain commas.
     """
     values: dict[str, list[str]] = {}
     for name, value in pairs:

@@ -137,8 +137,8 @@ def batch_errors(response: Response) -> list[JsonObject] | None:
 def needs_rest(response: Response, count: int) -> bool:
     """Return True if a batch of `count` items, sent as a message, should be sent again over REST.
 
-    Where the message API rejects a whole batch, REST returns a result for each item. REST also reports missing
-    permissions with a status code.
+    Where the message API rejects a whole batch, REST returns a result for each item. The result is also True if all
+    `count` items failed for a missing permission, because REST reports that failure with a status code.
     """
     if response.status_code == 413:  # a proxy may allow larger requests for /v1/batch only
         return not is_from_message_api(response)

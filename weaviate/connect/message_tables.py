@@ -58,7 +58,10 @@ class MessageTables:
 
     @cached_property
     def additions(self) -> Mapping[str, frozenset[str]]:
-        """For each message or enum, the fields or values that are newer than the hand-written query translation."""
+        """For each message or enum, the fields or values that are newer than the translation of queries into messages.
+
+        That translation is written by hand for one server version. These names come from later server versions.
+        """
         later = {place for place, since in INSTALLED.since.items() if release_numbers(since) > _TRANSLATED}
         if self is INSTALLED and not later:
             return {}
@@ -70,7 +73,7 @@ class MessageTables:
         }
 
     def is_addition(self, word: str) -> bool:
-        """Return True if a name in a GraphQL query matches a field or enum value in `additions`."""
+        """Return True if a name in a GraphQL query matches a field or enum value newer than the query translation."""
         return any(spells(word, name) for names in self.additions.values() for name in names)
 
     def is_known(self, place: str, version: str) -> bool:

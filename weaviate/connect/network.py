@@ -94,7 +94,7 @@ class Network:
 
     @property
     def has_ssl_context(self) -> bool:
-        """True if `ssl_context` returns without reading files."""
+        """True if the TLS context exists already, so that a call of `ssl_context` reads no files."""
         return self._context is not None
 
     def ssl_context(self) -> ssl.SSLContext:

@@ -120,7 +120,11 @@ def encode(name: str, message: Mapping[str, Any], version: str = "", tables: Mes
 
 
 def decode(name: str, data: bytes, shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED) -> JsonObject:
-    """Decode `data` as the protobuf type `name`, and skip unknown fields. Raises `ValueError` for corrupt data."""
+    """Decode `data` as the protobuf type `name`, and skip unknown fields. Raises `ValueError` for corrupt data.
+
+    `shortcuts` has pairs of a message type and a function that replaces the general decoder for that type. A pair such
+    as `("Type.field", None)` skips that field.
+    """
     try:
         return message_reader(name, shortcuts, tables)(data, 0, len(data))
     except (IndexError, RecursionError, UnicodeDecodeError, struct.error) as error:

@@ -99,7 +99,7 @@ def may_be_timeout(outcome: Outcome) -> bool:
 
 
 def timeout_error(outcome: Outcome) -> WeaviateBaseError:
-    """Return the error for a generative or reranking query that timed out, with advice on which timeouts to raise."""
+    """Return the error for a generative or reranking query that timed out, with advice to increase the timeouts."""
     error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
     extend_message(error, _TIMEOUT_ADVICE)
     return error

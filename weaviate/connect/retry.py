@@ -58,7 +58,7 @@ class RetryPolicy:
         return self.wait_before(attempt, outcome, deadline.remaining()) if self.allows(attempt, request) else None
 
     def allows(self, attempt: int, request: Request) -> bool:
-        """Return True if the settings allow a retry after this attempt."""
+        """Return True if the request is idempotent, and the settings allow another attempt after number `attempt`."""
         return self.settings is not None and request.repeatable and attempt <= self.settings.attempts
 
     def budget_note(self) -> str:

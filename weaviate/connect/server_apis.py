@@ -103,7 +103,7 @@ class ServerApis:
         return self._lost_messages > 1 and _is_lost(failure)
 
     def leaves_time_to_fallback(self, failure: Outcome) -> bool:
-        """Return True if a message that timed out is not retried, so that the fallback gets the rest of the time."""
+        """Return True if a message has timed out, and the remaining time should go to GraphQL or REST, not a retry."""
         has_fallback = self.choice == "auto" and self.has_graphql
         return has_fallback and isinstance(failure, WeaviateTimeoutError) and self.needs_fallback(failure)
 
@@ -117,7 +117,8 @@ class ServerApis:
     def saw_message(self, outcome: Outcome, *, by_grpc_web: bool) -> None:
         """Record whether the message API answered a message.
 
-        An answer ends any pause, and selects the protocol used.
+        If it answered, a pause in the use of messages ends. Later messages then use the same protocol as this message:
+        gRPC-Web if `by_grpc_web` is True, and otherwise Connect.
         """
         if is_from_message_api(outcome):
             self._lost_messages, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
@@ -129,6 +130,9 @@ class ServerApis:
         """Record that GraphQL or REST succeeded after the message API did not answer, and pause the use of messages.
 
         The first pause lasts 30 seconds. Each further pause is twice as long, up to 10 minutes.
+
+        No pause starts during another pause, or if the message API has answered a later message. After the message API
+        has answered, the first reported failure causes a pause only if its status is 404.
         """
         if not _is_lost(failure) or self.messages_arrive or self._clock() < self._paused_until:
             return

@@ -47,7 +47,7 @@ _POLL_INTERVAL = 1.0
 def start(
     connection: BaseConnection, auth: ClientAuth, transports: Callable[[], TransportFactory], period: int | None
 ) -> Steps[None]:
-    """Wait until the server is ready, log in if it has a login, and read its version.
+    """Wait until the server is ready, log in if the server uses OpenID Connect, and read the server's version.
 
     `period` is the seconds to wait, or None to skip the wait. `transports` returns a factory of transports to identity
     providers. It is only called for a login.
@@ -123,7 +123,11 @@ def _lasting_problem(connection: BaseConnection, outcome: Outcome) -> Steps[str]
 def _log_in(
     connection: BaseConnection, credentials: OidcAuth | None, transports: Callable[[], TransportFactory]
 ) -> Steps[None]:
-    """Log in if the server has an OpenID Connect configuration. Every other answer means anonymous access, as in v3."""
+    """Ask the server for its OpenID Connect configuration, and log in with it.
+
+    If the server returns no configuration, the client continues without a login, as in v3. If the server returns one
+    and `credentials` is None, raise `AuthenticationFailedException`.
+    """
     response = yield from connection.request(OPENID)
     if response.status_code == 404 and credentials is not None:
         Warnings.auth_with_anon_weaviate()

@@ -1,4 +1,4 @@
-"""The parts of protobuf that need no tables: numbers, sizes, maps, and JSON as `google.protobuf.Struct`."""
+"""Protobuf encodings that all message types share: numbers, sizes, maps, and JSON as `google.protobuf.Struct`."""
 
 from __future__ import annotations
 

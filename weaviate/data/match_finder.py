@@ -104,7 +104,7 @@ class MatchFinder:
         return matches
 
     def _right_filter(self) -> Flow[RightFilter]:
-        """Return the filter with its workarounds. Its `where` is empty if all objects are candidates."""
+        """Return the filter, rewritten to work around server bugs. Its `where` is empty if all objects must be read."""
         if self._where is None:
             return RightFilter({})
         if not self._writes:
@@ -175,14 +175,21 @@ class MatchFinder:
     def _read_whole(
         self, where: JsonObject | None, limit: int, read_objects: ReadObjects
     ) -> Flow[dict[str, JsonObject] | None]:
-        """Return at most `limit + 1` matches as complete objects by uuid, or None if `_read_rows` must be used."""
+        """Return at most `limit + 1` matches as complete objects by uuid.
+
+        Return None if there is no filter, if texts are compared as whole values, if objects can expire, or if
+        `read_objects` returns None. The caller must then use `_read_rows`.
+        """
         if where is None or self._exact is not None or self._may_expire:
             return None
         objects = yield from read_objects(where, limit + 1)
         return None if objects is None else {item["id"]: item for item in objects}
 
     def _read_candidates(self, scan: RangeScan, part: UuidRange, limit: int) -> Flow[tuple[dict[str, JsonObject], int]]:
-        """Return the first rows in a range that match `scan.rest`, and the end of the range that these rows cover."""
+        """Return the first rows in a range that match `scan.rest`, and the end of the range that these rows cover.
+
+        `scan.rest` is the filter without the conditions, such as `price > 10`, that the client checks itself.
+        """
         end = _expected_end(part)
         attempt = 0
         while True:
@@ -218,7 +225,10 @@ class MatchFinder:
         return self._definition is None or expiry_filter(self._definition) is not None
 
     def _cheaper_scan(self, where: JsonObject, part: UuidRange, limit: int) -> Flow[RangeScan | None]:
-        """Return a `RangeScan` if a sample shows that it is faster than filtering on the server, and None otherwise."""
+        """Return a `RangeScan`, which checks conditions such as `price > 10` in the client, or None.
+
+        The scan is returned only if a sample shows that it is faster than sending the whole filter to the server.
+        """
         if (scan := RangeScan.of(where, self._definition or {})) is None:
             return None
         try:
@@ -250,7 +260,9 @@ def _starting_with(starts: Sequence[str]) -> JsonObject:
 
 
 def _spellings(prefix: str) -> list[str]:
-    """Return the ways in which other programs may have written the start of a uuid. See `in_both_cases`.
+    """Return the ways to write a uuid prefix: in lower and upper case, and with and without hyphens.
+
+    A REST batch indexes a uuid exactly as the program wrote it.
 
     >>> _spellings("5e"), _spellings("00000000-1")
     (['5e', '5E'], ['00000000-1', '000000001'])

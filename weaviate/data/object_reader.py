@@ -279,7 +279,7 @@ class ObjectReader:
         return Page(objects, end, end - part.start)
 
     def _read_chosen(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page | None]:
-        """Return the first page of a range over the message API, which transfers only the chosen properties.
+        """Return the first page of a uuid range over the message API, with only the properties that the user chose.
 
         Returns None if messages can't be used or find nothing. The caller then lists the class over the REST API,
         because only that list proves that no object is left.
@@ -335,7 +335,10 @@ class ObjectReader:
         return found
 
     def _include(self, columns: ArrowColumns) -> str | None:
-        """Return the `include` parameter for the REST API: "vector" only if messages, which are faster, are off."""
+        """Return the `include` parameter for the REST API, which is "vector" or None.
+
+        It is "vector" only if vectors are wanted, and the client does not use the faster message API to fetch them.
+        """
         return "vector" if columns.vectors and not self._connection.apis.has_messages else None
 
     def _complete(
@@ -495,7 +498,10 @@ class Cursor(ObjectReader):
         return typed_page(self.class_name, page, self.tenant, arrays=self.returns_arrays, selected=self._properties)
 
     def _choose_list(self) -> Flow[bool]:
-        """Return True if pages should come from the REST list of the class. Raises for an unknown chosen property."""
+        """Return True if pages should come from the REST list of the class.
+
+        Raises if `properties` has an unknown name.
+        """
         if self._properties is not None:
             try:
                 columns = yield from self.patience.retry_flow(self._read_columns, self.name)

@@ -74,7 +74,7 @@ class RangeScan:
         return [*dict.fromkeys(each.name for each in self.ranges)]
 
     def matches(self, row: JsonObject) -> bool:
-        """Return True if a candidate is in all ranges."""
+        """Return True if the values of a row satisfy all range conditions, such as `price > 10`."""
         return all(each.matches(row) for each in self.ranges)
 
     def is_cheaper(self, sample: Sequence[JsonObject], share: float, batch_size: int) -> bool:

@@ -59,10 +59,10 @@ class Reconciliation:
         self._incomplete: list[_Compared] | None = None  # None until the comparison
 
     def read(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
-        """Compare the replicas if necessary, and return the result of `read_page`.
+        """Compare and repair the replicas before the first page, and return the result of `read_page`.
 
-        If a missing node has come back, the comparison and the read are repeated. Raises `ReplicasUnknownError` if too
-        few replicas respond.
+        If a node that was down during the comparison has come back, the comparison and the read are repeated. Raises
+        `ReplicasUnknownError` if too few replicas respond.
         """
         while True:
             if (incomplete := self._incomplete) is None:

@@ -215,7 +215,10 @@ def vectors_after_refusal(
 
 
 def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | None) -> Flow[JsonObject | None]:
-    """Return an object with all its vectors and no properties. None if no message finds it."""
+    """Fetch `item` over the message API, with all its vectors and no properties.
+
+    Return None if the object is not found, or if the message API is unavailable.
+    """
     which: messages.SearchRequest = {
         "collection": item["class"],
         "tenant": tenant or "",

@@ -31,7 +31,7 @@ class UuidRange:
 class UuidRanges:
     """The ranges that are left to read. At most `parallel` ranges are read at the same time.
 
-    If there are fewer ranges than readers, a range is split after its next read.
+    If there are fewer ranges than `parallel`, a range is split after its next read.
 
     >>> ranges = UuidRanges(parallel=2)
     >>> first = ranges.take()
@@ -73,7 +73,7 @@ class UuidRanges:
             self._share(part)
 
     def _share(self, part: UuidRange) -> None:
-        """Split the rest of a range, so that idle readers also get a range."""
+        """Split the unread part of a range, so that up to `parallel` ranges can be read at the same time."""
         rest = min(part.end - part.start, part.step * _MOST_BATCHES)
         count = min(self._parallel - len(self._ranges) + 1, rest // part.step)
         if count > 1:

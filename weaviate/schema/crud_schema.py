@@ -122,8 +122,8 @@ class Schema:
         """Create one class. Unknown keys cause a warning and are sent as they are.
 
         Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the class stays without it, and the error names it.
-        Create the other class and repeat the call to add it.
+        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
+        and the error names the cross-reference. To add it, create the other class and repeat the call.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -283,7 +283,8 @@ class Schema:
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
 
-        Returns the server's answer, for all shards a list of answers.
+        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
+        shard.
         """
         name = class_name_of(class_name)
         check_type(status, str, "status")
@@ -333,7 +334,10 @@ class Schema:
         self._connection.run(through_alias(schema_calls.update_tenants, class_name_of(class_name), _statuses(tenants)))
 
     def _run_flow(self, flow: Flow[Any]) -> Any:
-        """Run a flow. `verify` of generated modules calls this, because both the sync and the async client have it."""
+        """Run a flow on the client's connection, and return its result.
+
+        The function `verify` in a generated module of typed classes calls this method, which both clients have.
+        """
         return self._connection.run(flow)
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
