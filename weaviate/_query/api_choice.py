@@ -45,7 +45,8 @@ _NO_MESSAGES = "the server accepts no search messages"
 def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
     """Answer a query with search messages, or pass it on to the GraphQL stages.
 
-    With `query_api="auto"`, `FIRST_CHOICE` decides as long as the server offers both APIs.
+    Search messages are the requests of the gRPC API. If the server offers both APIs and `query_api` is "auto", the
+    table `FIRST_CHOICE` says which API a query uses.
     """
     if query.context.connection.apis.choice == "search":
         return _only_by_messages(query, _NO_MESSAGES)
@@ -53,7 +54,10 @@ def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
 
 
 class _ApiChoice:
-    """Sends a query over the preferred API, and falls back to the other API unless a paid model may have run."""
+    """Sends a query over the preferred API, GraphQL or gRPC, and falls back to the other API if that fails.
+
+    There is no fallback once a request may have called a paid model.
+    """
 
     def __init__(self, query: StagedQuery) -> None:
         self._query = query
@@ -168,7 +172,10 @@ class _ApiChoice:
         return translation if is_first_choice or translation.needs_messages else None
 
     def _may_need_messages(self) -> bool:
-        """Return False if the query text shows that GraphQL can answer the query, so it need not be translated."""
+        """Return True if the query might have a clause that only gRPC supports, judging by the words in its text.
+
+        False means that GraphQL can answer the query, so it need not be translated to gRPC messages.
+        """
         if self._apis.message_tables.additions:
             return True
         return any(word in self._query.build() for word in ("boost", "mmr", "hybrid"))

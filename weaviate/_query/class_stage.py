@@ -37,7 +37,10 @@ if TYPE_CHECKING:
 
 
 class _EnabledWorkarounds(NamedTuple):
-    """The workarounds that are enabled for one kind of request and one server version, and all their triggers."""
+    """The workarounds that are enabled for one kind of request and one server version.
+
+    `triggers` has the words that make any of these workarounds relevant to a query, such as "sort" or "IsNull".
+    """
 
     workarounds: tuple[type[Workaround], ...]
     triggers: frozenset[str]
@@ -104,7 +107,11 @@ class ForEachClass:
         return _enabled_workarounds(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
 
     def _may_apply_to(self, text: str, connection: BaseConnection) -> bool:
-        """Return False if the query text has no trigger and no out-of-range date, so it need not be parsed."""
+        """Return False if the query text shows that this stage has nothing to do, so it need not be parsed.
+
+        Return True if the text has a word that makes a workaround relevant, such as "sort", or seems to have a date
+        that overflows the server's index.
+        """
         kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
         has_trigger = any(
             word in text for kind in kinds for word in self._enabled_workarounds(kind, connection).triggers
@@ -122,7 +129,11 @@ def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
 
 
 def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
-    """Return True if a class field uses one of the `triggers`. An offset counts only together with a filter."""
+    """Return True if a class field uses one of the `triggers`.
+
+    A trigger is a word that makes a workaround relevant: an argument, a key of a `near...` search, a filter operator,
+    or `topOccurrences`. The trigger "offset" counts only if the field also has a filter.
+    """
     if "topOccurrences" in triggers and _selects_top_occurrences(node):
         return True
     if not node.arguments:
@@ -168,7 +179,7 @@ def _warn_of_far_dates(value: Any) -> None:
 
 
 class _SkippedError(Exception):
-    """A workaround can't continue, because one of its lookups has failed."""
+    """A workaround can't continue, because one of its lookups, such as a count or a class definition, has failed."""
 
     def __init__(self, workaround: type[Workaround], problem: str) -> None:
         super().__init__(problem)
@@ -280,7 +291,11 @@ def _until_request(flow: WorkaroundFlow, rows: Rows | None = None) -> StageFlow[
 
 
 def _answer(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonObject]:
-    """Answer a query with workarounds. Retry once if a stale class definition or a guess may have caused errors."""
+    """Answer a query with workarounds.
+
+    If the answer has errors, retry once in two cases: a cached class definition was stale, or a workaround selected a
+    property without checking its data type. A query that may have called a paid model is not retried.
+    """
     answer = yield from _attempt(query, parts)
     # A paid query must not run twice. An answer without data shows that the server has not run the query.
     if answer.get("errors") and not (answer.get("data") and query.is_paid()):

@@ -156,7 +156,10 @@ def conditions(where: Any) -> Iterator[JsonObject]:
 
 
 def signed_conditions(where: Any, *, is_negated: bool = False) -> Iterator[tuple[JsonObject, bool]]:
-    """Yield (condition, is_negated) for each leaf of a filter. It is negated below an odd number of Not."""
+    """Yield (condition, is_negated) for each leaf of a filter.
+
+    `is_negated` is True if an odd number of Not operators enclose the condition.
+    """
     if not is_object(where):
         return
     if where.get("operands") is None:

@@ -66,7 +66,12 @@ class _VectorQuery:
         self._is_paid = query.is_paid()
 
     def answer(self) -> StageFlow[JsonObject]:
-        """Send the query, and send it again if the assumption about which classes use `default` was wrong."""
+        """Send the query, and return the answer with `vector` filled from the named vector `default`.
+
+        The first request relies on cached class definitions to know which classes have only that vector. If the answer
+        has errors or lacks vectors, the definitions are read again. If they show different classes, the query is sent a
+        second time. A query that called a paid model without errors is never sent again.
+        """
         assumed: set[str] = set()  # the classes that seem to have only the vector `default`
         for name in dict.fromkeys(name for name, _ in self._places):
             cached = self._catalog.recall(name)

@@ -61,7 +61,11 @@ def paid_fields(query: SelectedField) -> list[SelectedField]:
 
 
 def runs_for_candidates(query: SelectedField, release: tuple[int, ...]) -> bool:
-    """Return True for a hybrid search on an older server, such as 1.30, that runs modules for all 100 candidates."""
+    """Return True for a hybrid search on a server older than 1.38.3.
+
+    Some of those servers, such as 1.30, run modules like `generate` for all 100 candidates of the search, instead of
+    only for the results that they return.
+    """
     return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES
 
 
@@ -277,7 +281,10 @@ class _DistanceSearch:
         return with_rows(answer, self.root, self.field, rows)
 
     def run_modules(self, rows: _Rows) -> StageFlow[_Rows]:
-        """Return the rows with the results of the modules that the search left out."""
+        """Run the reranker and the single prompt for `rows` in a second query, and return the rows with the results.
+
+        Return the rows unchanged if the search was not split into two queries.
+        """
         if not rows or self._later is None or not self._later.has_uuids(rows):
             return rows
         results = yield from self._rows(self._later.query_for(rows))

@@ -167,7 +167,7 @@ class ExactFilter:
 
     @property
     def selection(self) -> list[str]:
-        """The GraphQL fields that a row needs for `decide`."""
+        """The GraphQL fields to select for each candidate, so that `decide` can compare its texts."""
         return _selection([text.path for text in self.texts])
 
     def decide(self, rows: Mapping[str, JsonObject]) -> tuple[list[str], JsonObject | None]:

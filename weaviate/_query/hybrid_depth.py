@@ -264,13 +264,16 @@ class _PageSelection:
         self.objects_query = selecting(query, [*properties, *with_uuids])
 
     def rows_of_hits(self, hits: Sequence[JsonObject]) -> list[JsonObject]:
-        """Build the result rows from the hits alone, for a query that selects only search values such as the score."""
+        """Build the result rows from the hits alone, for a query that selects only what the search returns.
+
+        A hit is the `_additional` of one search result, with values such as the uuid and the score.
+        """
         return self._completed([({field.key: {} for field in self._additional}, hit) for hit in hits])
 
     def joined(self, hits: Sequence[JsonObject], objects: Sequence[JsonObject]) -> list[JsonObject]:
         """Merge the fetched objects with their hits, and return the rows in the order of the hits or of the reranker.
 
-        A hit whose object was not returned is left out.
+        A hit is the `_additional` of one search result. A hit whose object was not returned is left out.
         """
         by_uuid = {row[self._uuid_keys[0]][UUID.key]: row for row in objects}
         pairs = [(by_uuid[hit["id"]], hit) for hit in hits if hit["id"] in by_uuid]
@@ -291,7 +294,8 @@ class _PageSelection:
     def _completed(self, pairs: Sequence[tuple[JsonObject, JsonObject]]) -> list[JsonObject]:
         """Fill each row's `_additional` with exactly the fields that the user selected, and return the rows.
 
-        `pairs` has each row with its hit, which supplies the search values.
+        `pairs` has each row with its hit: the `_additional` of its search result, which supplies values such as the
+        score.
         """
         for position, (row, hit) in enumerate(pairs):
             found = {**hit, "queryProfile": None} if position else hit
@@ -308,7 +312,8 @@ class _PageSelection:
 def _for_objects(additional: SelectedField) -> SelectedField:
     """Return the `_additional` field to select in the request for the objects.
 
-    It omits the search values, and adds the uuid and the reranker's score, which the client needs to order the rows.
+    The field omits the values that come from the search request, such as the score and the distance. It adds the uuid
+    and the reranker's score, which the client needs to order the rows.
     """
     kept = [item for item in additional.fields if item.name not in _SEARCH_VALUES]
     scored = [selecting(item, [*item.fields, _RERANK_SCORE]) if item.name == "rerank" else item for item in kept]

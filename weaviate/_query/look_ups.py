@@ -148,7 +148,9 @@ class LookUps:
         return self._definition != cached
 
     def prepare_retry(self) -> StageFlow[bool]:
-        """Stop guessing and reload a cached class definition, after a query has returned errors.
+        """Reload a cached class definition, after a query has returned errors.
+
+        From then on, `selectable` checks property names against the definition instead of guessing.
 
         Return True if the workarounds may now build a different request, so that a retry is worthwhile.
         """
@@ -200,8 +202,8 @@ class LookUps:
     def has_more_than(self, number: int, where: JsonObject, *, sort: JsonObject | None = None) -> StageFlow[bool]:
         """Return True if a filter has more than `number` matches.
 
-        Also return False if `number` is too high for the server's QUERY_MAXIMUM_RESULTS. Without `sort`, the server
-        stops reading after that number of matches.
+        If `number` is too high for the server's QUERY_MAXIMUM_RESULTS, return False, however many objects match.
+        Without `sort`, the server stops reading after that number of matches.
         """
         try:
             rows = yield from self.rows(UUID, where=where, sort=sort and [sort], offset=number, limit=1)
@@ -219,8 +221,9 @@ class LookUps:
     def count_negated(self, where: JsonObject, subject: str | None) -> StageFlow[int]:
         """Count the matches of a negated filter that usually matches nothing. The result may be too high.
 
-        Counting many matches is slow, so a result above `FEW` is cached under the key `subject`, unless that is None. A
-        cached result may be stale, so above `FEW` the caller must use a method that is correct for any count.
+        Counting many matches is slow, so a result above `FEW` (1,000) is cached under the key `subject`. If `subject`
+        is None, nothing is cached. A cached result can be stale, so the caller must not rely on the exact value of a
+        result above `FEW`.
         """
         key = "many", self._class_name, self._tenant, subject
         if subject is not None and self._may_use_cache:

@@ -41,7 +41,11 @@ def plain_roots(document: DocumentNode, written_text: str | None, operation_name
 
 
 def _is_plain(document: DocumentNode, text: str) -> bool:
-    """Return True for a single query without variables, directives, or fragments in its top levels."""
+    """Return True if a document is a single query that needs no normalizing.
+
+    Such a document has no variables, directives or named fragments. Its inline fragments, if any, are below the fields
+    that it selects from a class.
+    """
     operation, *others = document.definitions
     if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
         return False

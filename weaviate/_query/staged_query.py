@@ -96,7 +96,10 @@ class StagedQuery:
         self._roots: Sequence[FieldNode] | None = None
 
     def ast(self) -> DocumentNode:
-        """Return the query as a graphql-core document. Raises one of `INVALID_QUERY`."""
+        """Return the query as a graphql-core document.
+
+        An invalid query raises one of the exceptions in `INVALID_QUERY`.
+        """
         if self._document is None:
             self._document = self._source.ast()
         return self._document
@@ -110,14 +113,17 @@ class StagedQuery:
     def roots(self) -> Sequence[FieldNode]:
         """Return the root fields, such as `Get` and `Aggregate`, with variables and directives resolved.
 
-        Raises one of `INVALID_QUERY`.
+        An invalid query raises one of the exceptions in `INVALID_QUERY`.
         """
         if self._roots is None:
             self._roots = plain_roots(self.ast(), self.written_text, self.operation_name)
         return self._roots
 
     def classes(self) -> list[tuple[FieldNode, FieldNode]]:
-        """Return a pair (root field, class field) for each class in the query. Raises one of `INVALID_QUERY`."""
+        """Return a pair (root field, class field) for each class in the query.
+
+        An invalid query raises one of the exceptions in `INVALID_QUERY`.
+        """
         if self._classes is None:
             self._classes = [(root, node) for root in self.roots() for node in fields_of(root)]
         return self._classes

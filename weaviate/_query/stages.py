@@ -155,10 +155,11 @@ class QueryApi:
     ) -> Flow[RightFilter]:
         """Apply the workarounds to the filter of a delete or an update of the class `name`.
 
-        `among` restricts the filter to the objects with these uuids. The result is then never provisional.
+        `among` restricts the filter to the objects with these uuids. The rewritten filter then can't match an object
+        that is written later, so its `is_provisional` is False.
 
-        With `warns`, warn if the filter matches texts that differ from the texts in the filter. A job that calls this
-        method repeatedly sets `warns` only once.
+        With `warns`, warn if the filter matches an object only because the server compares texts word by word, as
+        `Equal "a.pdf"` matches "b.pdf". A job that calls this method repeatedly sets `warns` only once.
         """
         if among is not None:
             where = combined("And", where, by_uuids(among))
@@ -179,7 +180,10 @@ class QueryApi:
     # class, because the caller knows that the filter needs none.
 
     def count(self, name: str, tenant: str | None, where: Any, *, as_written: bool = False) -> Flow[int]:
-        """Return the number of objects that match a filter, including objects whose time to live has expired."""
+        """Return the number of objects that match a filter, including objects whose time to live has expired.
+
+        `as_written=True` sends the filter without the workarounds for filters.
+        """
         from weaviate.gql.aggregate import AggregateQuery
 
         query = AggregateQuery[Any](name, None).with_meta_count().with_where(where)

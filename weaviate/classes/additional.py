@@ -34,7 +34,11 @@ Multi = TypeVar("Multi", bound=str)
 
 
 class Additional(Generic[V]):
-    """The attribute `additional` of a class. `V` are the names of its vectors."""
+    """The descriptor for `additional` on a typed class. `V` is the type of the class's vector names.
+
+    `Article.additional` has the query expressions for values such as the uuid and the distance. On an object,
+    `article.additional` has those values.
+    """
 
     name = "_additional"
 
@@ -52,7 +56,7 @@ class Additional(Generic[V]):
         return instance._resolve(self)
 
     def expression(self, step: Any) -> Any:
-        """Return the query expression behind a reference."""
+        """Return the query expressions for the additional values of the objects that the reference `step` leads to."""
         return AdditionalExpression[Any, V](step, ())
 
 
@@ -367,7 +371,8 @@ class AdditionalField(Selectable[R]):
 class _Selection(AdditionalField[R], Value[R, T]):
     """An additional value that a query can select, but not filter or sort by.
 
-    If a clause such as `with_rerank` already selects the value with its arguments, `name` is "id" as a harmless filler.
+    `name` is the field to select in `_additional`. The results of `with_rerank` and `with_generate` are already
+    selected by those methods, so their `name` is "id", which selects only the uuid.
     """
 
     __slots__ = ("_reader", "_selections")

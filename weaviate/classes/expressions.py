@@ -80,7 +80,7 @@ class Filterable(Selectable[R]):
     __hash__ = object.__hash__
 
     def _comparisons(self) -> str:
-        """Return the alternative to `==` that the error message suggests for this kind of property."""
+        """Return the method to suggest in the `TypeError` that `==` raises for this kind of property."""
         return ".contains_any([...])"
 
     def is_null(self, value: bool = True) -> Condition[R]:
@@ -204,8 +204,9 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     def has_words(self, text: str) -> Condition[R]:
         """Match texts that have all words of `text`, in any order. The tokenization says what a word is.
 
-        Servers evaluate `==` in the same way. With the tokenization "field", the whole value is one word. Unlike `==`,
-        it also compares words in a call with `exact=True`.
+        Servers evaluate `==` in the same way. With the tokenization "field", the whole value is one word. In a call
+        with `exact=True`, such as `delete_objects(..., exact=True)`, `==` compares whole values, but `has_words` still
+        compares words.
         """
         return self._compare("Equal", _words(text))
 

@@ -147,7 +147,8 @@ class TypedGetQuery(
     def with_additional(self, properties: Any) -> Self:
         """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
 
-        After `get(Article)` without properties, a v3 form such as "id" replaces the default selection, as in v3.
+        After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
+        default. The query then selects only the additional values, as in v3.
         """
         items = properties if is_list_or_tuple(properties) else [properties]
         others = [item for item in items if not isinstance(item, AdditionalField)]
@@ -280,7 +281,8 @@ class TypedGet(
 ):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
-    In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
+    In annotations, write `TypedGet[Article]`. The second type parameter is the names of the class's vectors, and the
+    third is the type of each result.
     """
 
     if TYPE_CHECKING:

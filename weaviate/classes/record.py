@@ -46,9 +46,11 @@ V = TypeVar("V", bound=str)
 class Origin(NamedTuple):
     """The metadata of a typed object about its origin: its tenant, and how it was read or created.
 
-    `selectable` are the additional values that the object's query could have selected.
+    `selectable` has the names of the scores and distances that the object's search offers, whether or not the query
+    selected them.
 
-    `uuid` is set if the query did not select it. `has_given_uuid` is True if the program chose the uuid.
+    `uuid` holds the object's uuid if the query did not select it, so that the uuid is not in the object's JSON.
+    `has_given_uuid` is True if the program chose the uuid.
     """
 
     tenant: str | None = None
@@ -89,7 +91,10 @@ class RecordType(type):
 
 
 class Properties(metaclass=RecordType):
-    """The base of a generated class that declares properties, which a typed class and its reference path inherit."""
+    """The base of a generated class that declares properties, so that two classes can inherit them.
+
+    Those are the typed class, and the `Path` class that offers the same properties behind a cross-reference.
+    """
 
 
 class Record(metaclass=RecordType):
@@ -359,7 +364,7 @@ class Ref(Generic[C_co]):
 
 
 class VectorNames(Generic[A, V]):
-    """Tells type checkers that `V` are the names of the vectors of `A`."""
+    """A marker for type checkers: `V` is the type of the vector names of the typed class `A`."""
 
 
 class WithVectorNames(Protocol[A, V]):
@@ -482,7 +487,10 @@ def _payload(record: Record, names: Iterable[str]) -> JsonObject:
 
 
 def require_complete(model: Model) -> None:
-    """Raise `ValueError` for the result of a query, since replacing the stored object by it would lose properties."""
+    """Raise `ValueError` if an object has only the properties that a query selected.
+
+    Replacing the stored object with such an object would lose the other properties.
+    """
     if not model._complete:
         kind = type(model).__name__
         raise ValueError(f"this {kind} has only what a query selected: read it with get_by_id, or make a new {kind}")

@@ -35,7 +35,11 @@ if TYPE_CHECKING:
 
 
 class Field(NamedTuple):
-    """A field of a result class. `key` is its name for the constructor."""
+    """A field of a result class.
+
+    A result class is a user's pydantic model, dataclass or attrs class. `key` is the field's keyword in the
+    constructor.
+    """
 
     name: str
     key: str
@@ -307,7 +311,11 @@ class _FieldReader:
 
 @lru_cache(maxsize=256)
 def result_reader(model: Any, result_class: Any) -> ResultReader:
-    """Match the fields of a result class with a typed class. Raises `QueryTypeError` if they don't fit."""
+    """Return the reader that converts objects of the typed class `model` to instances of `result_class`.
+
+    `result_class` is a pydantic model, a dataclass or an attrs class. Raises `QueryTypeError` if one of its fields
+    can't be filled from `model`.
+    """
     return _reader(model, result_class, ())
 
 
@@ -340,7 +348,11 @@ def _checked_source(kind: Any, source: Selectable[Any], name: str) -> Selectable
 
 
 def source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None:
-    """Return the property or additional value with the name of a field, or None if the field keeps its default."""
+    """Return the property or additional value of the typed class `kind` that has the name of the field `item`.
+
+    If nothing has that name, return None for a field with a default, and raise `QueryTypeError` for any other field.
+    `name` names the field in that error.
+    """
     if found := find_property(kind, item.name) or find_property(kind, item.key):
         return cast("Selectable[Any]", getattr(kind, found.attribute))
     if (added := _additional_by_name(kind, "id" if item.name == "uuid" else item.name)) is not None:
@@ -359,9 +371,11 @@ def _additional_by_name(kind: Any, name: str) -> Selectable[Any] | None:
 
 
 def with_server_names(values: JsonObject, item: object, kind: Any) -> JsonObject:
-    """Return the values of a pydantic model as properties of the typed class `kind`, which may be None.
+    """Return the `values` of the pydantic object `item`, keyed by the server's property names.
 
-    Fields that `into` fills from scores, times or other objects are left out: auto-schema would add them to the class.
+    `kind` is the typed class that is written to, or None if there is none. Fields that a query fills from additional
+    values such as scores and times, or from referenced or nested objects, are left out. Auto-schema would add them to
+    the class.
     """
     choices = _choices(type(item))
     declared: Mapping[str, Any] = getattr(type(item), "model_fields", {})

@@ -59,7 +59,7 @@ class RowNames:
     def fit(self, row: Mapping[Any, Any], definition: JsonObject | None) -> JsonObject:
         """Return a row with the server's property names, and warn or raise `ValueError` for unknown fields.
 
-        `definition` is the server's class definition, or None if the client may not read it.
+        `definition` is the server's class definition, or None if the client has no permission to read it.
         """
         unknown: list[_Unknown] = []
         values = _mapped(row, self._model, (), unknown)

@@ -69,7 +69,7 @@ class _Erased:
 
 
 class Model(_Erased, record.Model):
-    """An object of a class."""
+    """The base of the typed classes in a `--strict` module. An instance is one object of a Weaviate class."""
 
     __strict__ = True
 
@@ -85,7 +85,7 @@ class Path(_Erased, relations.Path[Any]):
 
 
 class NestedPath(_Erased):
-    """The base of a class that only declares types."""
+    """The base of generated classes that declare a nested object's properties in queries, for type checkers only."""
 
 
 class Additional(_Erased, additional.Additional[Any]):

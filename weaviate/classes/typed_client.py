@@ -51,7 +51,7 @@ def unchecked(value: object) -> Any:
 def client_name(module: Mapping[str, Any], name: str) -> Any:
     """Return the runtime value of a name that only a generated module's stub declares, such as `TypedClient`.
 
-    `module` is the module's globals. Raises `AttributeError` for any other name.
+    `module` is the globals of the generated module. Raises `AttributeError` if `name` is not one of the stub's names.
     """
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")

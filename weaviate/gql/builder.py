@@ -117,7 +117,11 @@ class QueryBuilder(ABC, Generic[Answer]):
         return (yield from run_query(query, self._settings, raise_errors=self._raise_errors))
 
     def _fitted(self) -> Flow[Self]:
-        """Return this query, or a copy in which arrays of shape (1, n) are multi-vectors where the class needs that."""
+        """Return the query to send. This base method returns the query unchanged.
+
+        A subclass returns a copy if the query searches a multi-vector with an array of shape (1, n). The copy sends
+        that array as a multi-vector with one row, instead of as a plain vector.
+        """
         yield from ()
         return self
 
@@ -142,7 +146,8 @@ class GraphQL(QueryBuilder[Answer]):
 class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     """A query for one class, with the filters and searches of `Get` and `Aggregate`.
 
-    Every `with_*` method checks its arguments, changes the builder and returns it. An error leaves it unchanged.
+    Every `with_*` method checks its arguments, changes the builder and returns it. A method that raises leaves the
+    builder unchanged.
     """
 
     _argument_order: ClassVar[tuple[str, ...]]
@@ -167,8 +172,8 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         """Return only objects that match a filter.
 
         `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
-        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning:
-        `and_where` adds to it. None changes nothing.
+        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
+        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged.
         """
         if content is None:
             return self

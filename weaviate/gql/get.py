@@ -125,7 +125,10 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         return self._set("groupBy", searches.group_by_content(properties, groups, objects_per_group))
 
     def with_after(self, after_uuid: UUID | None) -> Self:
-        """Return the objects after this uuid, to read a whole class in pages of `with_limit`. None changes nothing."""
+        """Return the objects after this uuid, to read a whole class in pages of `with_limit`.
+
+        If `after_uuid` is None, the query stays unchanged.
+        """
         return self if after_uuid is None else self._set("after", get_valid_uuid(after_uuid))
 
     def with_consistency_level(self, consistency_level: ConsistencyLevel | str) -> Self:
@@ -178,8 +181,8 @@ class GetQuery(ClassQuery[Answer, VectorName]):
     ) -> Self:
         """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together.
 
-        `provider`, such as "openai", replaces the generative module of the class (server 1.30 and later). `model` and
-        `options`, such as `{"temperature": 0.2}`, are its settings.
+        `provider`, such as "openai", is used for this query instead of the generative module of the class (server 1.30
+        and later). `model` and `options`, such as `{"temperature": 0.2}`, are the provider's settings.
         """
         chosen = searches.provider_entries(provider, model, options, self._settings.checker)
         self._additional.add_node(searches.generate_field(single_prompt, grouped_task, grouped_properties, chosen))

@@ -265,7 +265,10 @@ def hybrid_content(
 
 
 def checked_depth(depth: Any) -> int:
-    """Return the `depth` of a hybrid search, which must be a positive integer. Servers have no such option."""
+    """Check that the `depth` of a hybrid search is a positive integer, and return it as an int.
+
+    The depth is the number of results to rank. The client implements it, because servers have no such option.
+    """
     number = int(print_node(int_value(depth, "hybrid.depth")))
     if not 1 <= number < 2**31:
         raise QueryValueError(f"hybrid.depth is {number}: it must be between 1 and the server's QUERY_MAXIMUM_RESULTS")

@@ -167,7 +167,7 @@ def _union(first: SelectionNode, second: SelectionNode) -> SelectionNode:
 
 @dataclass
 class AdditionalProperties:
-    """The `_additional` properties that every object has. `str()` returns their text in a query."""
+    """Flags that select common `_additional` properties. `str()` returns their text in a query."""
 
     uuid: bool = False
     vector: bool = False
@@ -199,8 +199,8 @@ class AdditionalSelection:
     def add(self, properties: Any) -> None:
         """Add fields to the `_additional` selection, in any form that `with_additional` accepts.
 
-        An `AdditionalProperties` object replaces an earlier object. Mixing it with strings, lists, dicts or tuples
-        raises `AdditionalPropertiesException`.
+        An `AdditionalProperties` object replaces the `AdditionalProperties` object of an earlier call. Mixing such an
+        object with strings, lists, dicts or tuples raises `AdditionalPropertiesException`.
         """
         if isinstance(properties, AdditionalProperties):
             named = [

@@ -159,7 +159,11 @@ def is_about_addition(error: str, tables: MessageTables) -> bool:
 
 
 def _is_for_messages(error: GraphQLError) -> bool:
-    """Return True if the error is about a multi-vector, or an argument that the client does not send by GraphQL."""
+    """Return True if a validation error is about something that the client does not send over GraphQL.
+
+    That covers errors about the arguments `boost`, `mmr` and `bm25`. It also covers any error about a list value, which
+    is how the schema rejects a multi-vector.
+    """
     names = {*MESSAGE_ARGUMENTS, "bm25"}  # the schema has no bm25 for aggregates
     return any(
         node.name.value in names if isinstance(node, ArgumentNode) else isinstance(node, ListValueNode)
@@ -357,7 +361,10 @@ def _steps(path: ValueNode | None) -> list[str]:
 
 
 def _filtered_type(name: str, definition: JsonObject) -> str | None:
-    """Return the type that a filter compares at the end of its path, None if there is no such property."""
+    """Return the type that a filter compares at the end of its path, or None if there is no such property.
+
+    The type is "count" for `len(...)` and for a cross-reference, where a filter compares a length or a count.
+    """
     counted = name.removeprefix("len(").removesuffix(")") if name.startswith("len(") else None
     data_type = _INTERNAL.get(counted or name) or _data_type(counted or name, definition)
     return "count" if data_type and (counted or data_type[0].isupper()) else data_type

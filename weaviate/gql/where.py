@@ -59,7 +59,10 @@ It replaces `ContainsAny` with an empty list, which servers mistake for a filter
 def where_node(
     content: Any, checker: ArgumentChecker, path: str = "where", *, negated: bool = False
 ) -> ObjectValueNode:
-    """Check a filter, or a `Condition` of a typed class, and return its node. `path` names the filter in errors."""
+    """Check a filter, or a `Condition` of a typed class, and return its node.
+
+    `path` names the filter in errors. `negated` is True if the filter is inside a Not.
+    """
     given: Mapping[Any, Any] = checked_mapping(getattr(content, "content", content), path)
     if given.keys() <= _KEYS.keys():
         return object_node(_entries(given, checker, path, negated=negated))

@@ -150,8 +150,8 @@ class AggregateTranslation:
 def _aggregation(name: str, metrics: list[SelectedField], tables: MessageTables) -> Any:
     """Return the aggregation request for the selected metrics of the property `name`.
 
-    The data type of the property is not known here, so the request has the first kind that offers all selected metrics.
-    Raises `QueryValueError` if no kind does.
+    The data type of the property is not known here, so the request is written for the first data type, such as "int" or
+    "text", that offers all selected metrics. Raises `QueryValueError` if no data type offers them all.
     """
     names = {metric.name for metric in metrics}
     kinds = _with_new_metrics(tables) if tables.additions else _KINDS
@@ -172,7 +172,7 @@ def _aggregation(name: str, metrics: list[SelectedField], tables: MessageTables)
 
 
 def _with_new_metrics(tables: MessageTables) -> dict[str, frozenset[str]]:
-    """Return `_KINDS` plus the metrics that newer servers have added.
+    """Return the names of the metrics that each data type offers, including those that newer servers have added.
 
     The result has separate entries for numbers and dates, because a new metric may exist for only one of these types.
     """
@@ -201,6 +201,9 @@ def _occurrences(field: SelectedField) -> int:
 
 
 def _group_text(grouped_by: JsonObject) -> str | None:
-    """Return the value that the objects of a group share, as a string. Return None for a type that has no format."""
+    """Return the value that the objects of a group share, as a string.
+
+    Return None if the value is not a text, an int, a number or a boolean.
+    """
     formats: dict[str, Callable[[Any], str]] = {"text": str, "int": str, "boolean": json.dumps, "number": number_text}
     return next((formats[kind](value) for kind, value in grouped_by.items() if kind in formats), None)

@@ -75,7 +75,10 @@ def filter_message(where: Content) -> messages.Filters:
 
 
 def deletion_message(name: str, tenant: str | None, level: str | None, where: JsonObject) -> JsonObject:
-    """Return the message that deletes the matches of a checked filter. Its reply lists all of them."""
+    """Return the gRPC message that deletes the objects of the class `name` that match a validated filter.
+
+    `level` is the consistency level. The message asks the server to list each matching object in its reply.
+    """
     return {
         "collection": name,
         "filters": translated("where", where, filter_message),

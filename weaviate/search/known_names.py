@@ -26,7 +26,9 @@ if TYPE_CHECKING:
 
 
 class KnownNames:
-    """Checks the names in queries against the definitions of the classes that they use. Each credential has its own.
+    """Checks the names in queries against the definitions of the classes that they use.
+
+    Each set of credentials has its own instance.
 
     An error is always based on freshly fetched definitions. Only a successful check is cached, until the cache entry
     expires or the client changes the schema. This class is thread-safe.

@@ -183,6 +183,8 @@ class GetTranslation:
     def traits(self) -> dict[str, bool]:
         """Return the traits that decide between GraphQL and gRPC, each with True if it applies to this query.
 
+        A trait is a feature of a query, such as needing "several messages".
+
         The names of the traits are keys of `FIRST_CHOICE`.
         """
         return {
@@ -206,7 +208,8 @@ class GetTranslation:
     def only_message(self) -> JsonObject | None:
         """Return the single message that `answer` sends, so that a prepared query can use it as a template.
 
-        Call this only if none of the `traits` applies. Return None for a query with `groupBy` or `queryProfile`.
+        Call this only if all values of `traits` are False, which rules out queries that take several messages. Return
+        None for a query with `groupBy` or `queryProfile`.
         """
         properties, metadata = self._selected.request(0)
         if "groupBy" in self._options or "queryProfile" in metadata:
@@ -230,7 +233,11 @@ class GetTranslation:
         return search(message, self._tables)
 
     def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
-        """Answer the query. If `autocut` or `groupBy` is combined with a threshold and no limit, search twice."""
+        """Answer the query.
+
+        A search that has a distance or certainty, no limit, and `autocut` or `groupBy` runs twice. The first search
+        finds the uuids within the threshold, and the second search cuts or groups only those objects.
+        """
         if not self._asks_for_all or self._options.keys().isdisjoint({"autocut", "groupBy"}):
             return (yield from self._answer(self._limits, self._offset))
         # autocut and groupBy must see only the objects within the threshold, but the gRPC API applies them to all
@@ -277,7 +284,8 @@ class GetTranslation:
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search with `_send_with_limits`, and return its reply.
 
-        In a search for all objects within a certainty, hits that lack the multi-vector are removed from the reply.
+        In a search that has a certainty and no limit, hits with a distance above 2 are removed from the reply. The
+        server gives such a distance to an object that lacks the multi-vector that is searched.
         """
         searches = (near for name, near in self._arguments.items() if name.startswith("near"))
         is_within_certainty = self._asks_for_all and any(near and near.get("certainty") for near in searches)
@@ -375,7 +383,10 @@ class GetTranslation:
         return found
 
     def _find_uuids(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
-        """Run the search without its options, and return only the uuids. `changes` overrides fields of the message."""
+        """Run the search without `autocut`, `groupBy`, `boost` and `rerank`, and return only the uuids.
+
+        `changes` overrides fields of the message.
+        """
         message = {**self._scope, **self._search, **changes, "properties": {}, "metadata": {"uuid": True}}
         reply = yield from self._send(limits, message)
         return [result.uuid for result in reply["results"]]

@@ -181,7 +181,11 @@ def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
 
 @lru_cache(maxsize=_MAX_TEMPLATES)
 def _template(shape: str) -> _Template | None:
-    """Translate a shape to a template. Return None if the shape is invalid, or if a template can't answer it."""
+    """Translate `shape`, the text of a query with examples in place of its values, to a reusable `_Template`.
+
+    Return None if the text is invalid. Also return None if the query needs a full `Translation` in every call, for
+    example because it takes several messages or calls a reranker.
+    """
     try:
         root, query = Translation(parse(shape, no_location=True)).only_query()
     except (GraphQLError, WeaviateQueryError):
@@ -198,8 +202,8 @@ def _template(shape: str) -> _Template | None:
 def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
     """Translate the values of a query to the message fields that replace the examples of its template.
 
-    Return None if a value needs a full `Translation`, such as a beacon, an invalid limit, or a distance without a
-    limit.
+    The template is the cached message for this query, built with example values. Return None if a value needs a full
+    `Translation`, such as a beacon, an invalid limit, or a distance without a limit.
     """
     fields: JsonObject = {}
     for name, value in arguments.items():

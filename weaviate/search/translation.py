@@ -195,7 +195,8 @@ class Translation:
     def only_query(self) -> tuple[SelectedField, AggregateTranslation | GetTranslation | None]:
         """Return the first root field and its query, for use as the template of a prepared query.
 
-        The query is None if it is invalid, calls a generative or reranker module, or has a trait of `FIRST_CHOICE`.
+        The query is None if it is invalid, or if it calls a generative or reranker module. It is also None if it has
+        one of the features that `FIRST_CHOICE` lists, such as a boost or the need for several messages.
         """
         root = self._roots[0]
         query = next(iter(self._queries[root.key].values()), None)

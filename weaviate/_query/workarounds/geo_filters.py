@@ -22,11 +22,12 @@ class GeoFilter(Workaround):
     """Find the correct objects for a geo filter in an aggregate, a delete, an update or an export.
 
     Symptom: in 1.39 and earlier, a geo filter matches nothing in aggregates and deletes, so its negation matches
-    everything. Later versions count objects that a batch has deleted. With the bug `OLD_VERSIONS`, the filter matches
-    the former location of an object. In all versions, it finds only the 800 nearest objects of each shard.
-    Remedy: search the area first, and replace the geo condition by the uuids found if the server needs that. Warn if
-    there are 800 or more objects. Raise `QueryValueError` if a write with a negated geo filter would change an object
-    inside the area.
+    everything. Later versions count objects that a batch has deleted. On servers that keep matching the old versions of
+    updated objects (`OLD_VERSIONS`), the filter matches the former location of an object. In all versions, the filter
+    finds only the 800 nearest objects of each shard.
+    Remedy: search the area first, and replace the geo condition by the uuids found if the server would evaluate the
+    condition wrongly. Warn if there are 800 or more objects. Raise `QueryValueError` if a write with a negated geo
+    filter would change an object inside the area.
     Cost: one or two searches for each area.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L175
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/geo/geo.go#L154

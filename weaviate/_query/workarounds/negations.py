@@ -141,10 +141,11 @@ class NegatedCount(Workaround):
         return existing if _is_negative(where, negated_by_list) else counted
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
-        """Return the negated paths of a filter that the server evaluates with its list of all objects.
+        """Return the paths of a filter whose NotEqual or ContainsNone conditions can match deleted objects.
 
-        Nested properties and properties with only a range index are left out. Their indexes find the other values
-        directly.
+        The server evaluates those conditions by subtracting from a list of all objects that a shard ever had. Nested
+        properties and properties with only a range index are left out, because the server does not use that list for
+        them.
         """
         paths = {property_of(each) for each in conditions(where) if each.get("operator") in NEGATIONS}
         names = {path for path in paths if path and "." not in path}

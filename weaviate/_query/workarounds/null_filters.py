@@ -39,7 +39,7 @@ _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"
 
 
 class _Share(Enum):
-    """The portion of the unindexed objects that the user's filter should match: all or none."""
+    """The portion of the objects missing from the null index that the user's filter should match: all or none."""
 
     ALL = auto()
     NONE = auto()
@@ -85,7 +85,8 @@ class NullFilter(Workaround):
     def _rewrite(self, request: ClassRequest, checked: Sequence[JsonObject]) -> StageFlow[ClassRequest]:
         """Return the request with its IsNull conditions rewritten.
 
-        The conditions in `checked` may match too many objects, because the caller checks the rows against them.
+        `checked` has the conditions that the caller tests again on the returned rows. Their rewritten form is allowed
+        to match too many objects.
         """
         replacements: list[tuple[JsonObject, JsonObject]] = []
         is_provisional = False
@@ -104,8 +105,8 @@ class NullFilter(Workaround):
 def _checkable(request: ClassRequest) -> list[JsonObject]:
     """Return the IsNull conditions that the client can check on the rows, because every row must satisfy them.
 
-    The check selects an extra property. So return [] if the query calls a model, which would see that property, or if
-    the rows are not plain objects.
+    The check selects an extra property. So return [] if the query calls a model, which would see that property. Also
+    return [] for a query with groups, and for any request other than `Get`.
     """
     has_groups = not request.arguments.keys().isdisjoint({"group", "groupBy"})
     if request.kind != "Get" or has_groups or calls_models(request.given):
@@ -132,7 +133,7 @@ def null_conditions(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
 
 
 def _is_null(value: Any) -> bool:
-    """Return True for the values that IsNull matches."""
+    """Return True for the values that `IsNull true` matches."""
     return value is None or value in ("", [])
 
 
@@ -186,12 +187,12 @@ class _Unindexed:
         return self._with_unindexed(added)
 
     def _with_unindexed(self, *filters: JsonObject) -> JsonObject:
-        """Return the condition, extended to the unindexed objects that match all `filters`."""
+        """Extend the IsNull condition to the objects that the null index lacks and that match all `filters`."""
         opposite = self._clause | {"valueBoolean": not self._clause["valueBoolean"]}
         return combined("Or", self._clause, combined("And", combined("Not", opposite), *filters))
 
     def _for_local_mode(self) -> JsonObject:
-        """Return the condition to send to local mode, where no object is unindexed.
+        """Return the condition to send to local mode, whose null index lacks no object.
 
         Local mode warns about the server bug when it sees `IsNull true`. The equivalent `Not (IsNull false)` avoids
         that warning.
@@ -201,9 +202,9 @@ class _Unindexed:
         return combined("Not", self._clause | {"valueBoolean": False})
 
     def _wanted(self, data_type: str | None) -> StageFlow[JsonObject | _Share | None]:
-        """Decide which unindexed objects the user's filter should match.
+        """Decide which of the objects that the null index lacks should match the user's filter.
 
-        Return a filter for those objects, a `_Share` for all or none of them, or None if no object is unindexed.
+        Return a filter for those objects, a `_Share` for all or none of them, or None if the index lacks no object.
         """
         server = self._server
         among = self._request.among
@@ -230,7 +231,10 @@ class _Unindexed:
         return (yield from self._wanted_values(data_type, number))
 
     def _wanted_values(self, data_type: str, number: int) -> StageFlow[JsonObject | _Share]:
-        """Decide which of many unindexed objects should match, for a property that is not a text.
+        """Decide which of the objects that the null index lacks should match, for a property that is not a text.
+
+        `number` is the count of those objects, which are too many to list. Return a filter for the objects that should
+        match, or a `_Share` for all or none of them.
 
         The index of the values shows which objects have a value, but the server must read that whole index.
         """
@@ -250,7 +254,10 @@ class _Unindexed:
         return combined("Not", with_value) if self._wants_null else with_value
 
     def _wanted_texts(self, number: int) -> StageFlow[JsonObject | _Share]:
-        """Decide which of many unindexed objects should match, for a text property.
+        """Decide which of the objects that the null index lacks should match, for a text property.
+
+        `number` is the count of those objects, which are too many to list. Return a filter for the objects that should
+        match, or a `_Share` for all or none of them.
 
         No index has the texts without words, so the server must read the objects themselves.
         """

@@ -44,9 +44,9 @@ class RangePage(Workaround):
 
     Symptom: the server reads only the lowest values, up to offset plus limit. Then it sorts and paginates only those
     objects.
-    Remedy: add a second operand, so that the server reads the whole range. That is slow if the range has many distinct
-    values. In that case, sort an unsorted query by the filtered property, and narrow the range of a descending sort so
-    that it ends just after the page.
+    Remedy: add a second operand that matches nothing, so that the server reads the whole range. That is slow if the
+    range has many distinct values, so such a range has two shortcuts. An unsorted query is sorted by the filtered
+    property. For a descending sort by that property, the range is narrowed to end just after the page.
     Cost: a sample of the range, and up to two more lookups. A sort by another property reads the whole range, and the
     client warns once if the range is large.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go#L96
@@ -91,7 +91,7 @@ class RangePage(Workaround):
         return (yield from rows_of(request.changed(where=read_whole(lone))))
 
     def _is_slow_to_read(self, lone: JsonObject, ranged: IndexedProperty) -> StageFlow[bool]:
-        """Return True if a sample shows that a range has many distinct values and no range index.
+        """Return True if the property has no range index, and a sample of the range has many distinct values.
 
         The sample does not depend on the page, so all pages of a query get the same result.
         """
@@ -107,7 +107,8 @@ class RangePage(Workaround):
     ) -> StageFlow[JsonObject | None]:
         """Return a cheap filter for the highest values of a range, down to the end of a descending page.
 
-        Return None if there is no such filter.
+        `lone` is the range condition of the request. Return None if no cheap filter can be built, for example because
+        many objects have values above the range.
         """
         if lone["operator"] in _COMPLEMENTS:
             above = lone | {"operator": EnumName(_COMPLEMENTS[lone["operator"]])}

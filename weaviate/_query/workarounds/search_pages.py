@@ -39,7 +39,8 @@ class AutocutPage(Workaround):
 class GroupPage(Workaround):
     """Warn of a search with groups and an offset.
 
-    Symptom: the server groups other objects for each page, so the pages repeat and skip groups.
+    Symptom: the server forms the groups of each page from a different set of objects, so the pages repeat and skip
+    groups.
     Remedy: none without changing the request.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L24
     """
@@ -59,5 +60,9 @@ class GroupPage(Workaround):
 
 
 def _is_later_page(request: ClassRequest) -> bool:
-    """Return True for a search with an offset above 0. A search for all objects within a distance has no pages."""
+    """Return True for a search with an offset above 0.
+
+    Return False for a search that has a distance or certainty and no limit, because it returns all objects within that
+    threshold instead of a page.
+    """
     return request.offset > 0 and bool(request.searches) and not asks_for_all(request.arguments)

@@ -68,14 +68,19 @@ class IndexedProperty(NamedTuple):
 
     @property
     def has_range_index(self) -> bool:
-        """True if the property has `indexRangeFilters`. The server then reads any range whole, at about equal cost."""
+        """True if the property has `indexRangeFilters`.
+
+        With that index, the server reads all matches of a range, and a wide range costs about as much as a narrow
+        range.
+        """
         return bool(self.settings.get("indexRangeFilters"))
 
     def with_value(self, server: LookUps) -> JsonObject | None:
         """Return a cheap filter for the objects that have a value, or None if no index supports such a filter.
 
         The filter may miss a few objects with a value, but never matches an object without one. Callers negate it to
-        find the objects without a value, so the result is also None on a server with the bug `OLD_VERSIONS`.
+        find the objects without a value, so the result is also None on a server whose negated filters match the old
+        versions of updated objects (`OLD_VERSIONS`).
         """
         if server.has(server_faults.OLD_VERSIONS):
             return None
@@ -119,9 +124,9 @@ def bound_of_page(
 
 
 def value_after(position: int, key: JsonObject, where: JsonObject | None, server: LookUps) -> StageFlow[object]:
-    """Return the value at `position` or slightly later, when the matches of `where` are sorted by `key`.
+    """Sort the matches of `where` by `key`, and return the last value among the 20 objects from `position` on.
 
-    Return None if there is no value there, or if the position is beyond the server's QUERY_MAXIMUM_RESULTS.
+    Return None if none of those objects has a value, or if the position is beyond the server's QUERY_MAXIMUM_RESULTS.
     """
     name = property_of(key) or ""
     try:

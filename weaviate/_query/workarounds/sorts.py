@@ -148,7 +148,11 @@ class AscendingSort(Workaround):
         return _with_repeated_key(request)
 
     def _count_missing(self, request: ClassRequest, with_value: JsonObject) -> StageFlow[int]:
-        """Return the number of matches that may have no value."""
+        """Count the request's matches that lack a value for the sort property. The result can be too high.
+
+        `with_value` is a filter for the objects that have a value. If the request has a geo filter, return 1 without
+        counting.
+        """
         if "WithinGeoRange" in operators_in(request.where):
             # A count is unreliable with a geo filter: see `GeoFilter`. Assume that a value is missing. An area has few
             # objects, so sorting all of them is cheap.
@@ -233,7 +237,10 @@ class DescendingSort(Workaround):
         return later_value is not None
 
     def _in_one_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return a request that needs no follow-up, for a query that calls a model or groups its objects."""
+        """Return the request with a second sort key, so that one answer includes the objects without a value.
+
+        This is for a query that calls a model or groups its objects, which a second request can't complete.
+        """
         sorted_by = None
         definition = yield from self.server.definition_if_known()
         if definition:

@@ -77,7 +77,8 @@ class HybridAggregate(Workaround):
 class OpenDistance(Workaround):
     """Prevent a hang in an aggregate that has a distance or certainty but no object limit.
 
-    Symptom: with 100 or more matches, the server hangs and stays busy, unless the index is hnsw.
+    Symptom: with 100 or more matches, the server hangs and stays busy. This affects every vector index type except
+    hnsw.
     Remedy: send an object limit of 10,000. Warn if the count reaches that limit, or the lower limit of an hfresh index.
     The limit is also sent if the class definition can't be read, because the unchanged request may never end.
     Cost: one lookup of the class definition.

@@ -181,9 +181,13 @@ class UnindexedLength(Workaround):
     def _satisfying_uuids(
         self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool
     ) -> StageFlow[list[str] | None]:
-        """Return the uuids of the unindexed objects whose real length satisfies the possibly negated condition.
+        """Read the objects that the length index lacks, and return the uuids of those that satisfy `clause`.
 
-        Return None if the condition needs no change, because all unindexed objects satisfy it or there are none.
+        `unindexed` is the filter for those objects. With `is_negated`, return the uuids of the objects that don't
+        satisfy `clause`.
+
+        Return None if the condition needs no change, because the index lacks no object, or because the result would
+        list every object that it lacks.
         """
         number = yield from self.server.count_negated(unindexed, None)
         if not number:
@@ -198,9 +202,10 @@ class UnindexedLength(Workaround):
 
 
 def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-    """Return (condition, is_negated) for each `len(...)` condition that can make an unindexed object match.
+    """Return (condition, is_negated) for each `len(...)` condition that the filter uses as a negation.
 
-    Those are NotEqual outside Not, and the other comparisons below Not.
+    An object that is missing from the length index matches every negation. The result has each NotEqual that no Not
+    negates, and each other comparison that a Not negates.
     """
     return [
         (clause, is_negated)
@@ -316,9 +321,10 @@ def _selecting_texts(where: JsonObject) -> list[JsonObject]:
 
 
 def _other_text(text: TextCondition, row: JsonObject) -> str | None:
-    """Return a text of a row that is not among the values of a selecting condition, to show in the warning.
+    """Return a text of a row that differs from all values of the condition `text`, to show in the warning.
 
-    Return None if the row satisfies the condition exactly, or has no such text.
+    `text` is a condition that selects objects by their texts, such as Equal or a negated NotEqual. Return None if the
+    row is also selected when whole texts are compared, or if it has no differing text.
     """
     if text.matches(row) == (text.clause["operator"] in POSITIVE_OPERATORS):
         return None

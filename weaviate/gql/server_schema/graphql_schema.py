@@ -184,7 +184,9 @@ class SchemaBuilder:
     def _claim(self, name: str, user: str) -> None:
         """Reserve a type name for `user`. Raises `ValueError` if another class or property already needs the name.
 
-        `name` is the name that the server would use. Shared types have other names, which would hide collisions.
+        `user` describes the class or property that needs the type, such as "class 'Article'". `name` is the name that
+        the server would use. Without `exact`, the schema that is built here shares types between classes under other
+        names, so it would not show the collision by itself.
         """
         if (other := self._users.setdefault(name, user)) is not user:
             raise ValueError(

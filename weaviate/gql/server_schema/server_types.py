@@ -52,10 +52,11 @@ class ServerFeatures:
 
     @property
     def explore(self) -> bool:
-        """True if `Explore` exists, which needs all vectors to come from one vectorizer.
+        """True if the server's GraphQL schema has the root field `Explore`, which searches across classes.
 
-        Servers remove it if a text module that supports several vectors is enabled, or two modules with the same
-        argument: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L265-L280
+        A server omits `Explore` if it has enabled a text module that supports several vectors. It also omits `Explore`
+        if two enabled modules offer the same argument, such as `nearText`:
+        https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L265-L280
         """
         texts = [name for name in self.modules if name.startswith(("text2", "multi2"))]
         images = [name for name in self.modules if name.startswith(("img2vec-", "multi2vec-"))]
