@@ -399,8 +399,8 @@ class Content:
     def take_choice(self, key: str, choices: Mapping[str, str], *, required: bool = False) -> Any:
         """Remove a key that has an enum value, and return `choices[value]`. Return None if the key is missing.
 
-        Raises `QueryValueError` if the value is not in `choices`, or if a `required` key is missing. The exception is a
-        value that the message tables of a newer server have added. For that value, return an `Untranslated`
+        Raises `QueryValueError` if the value is not in `choices`, or if a `required` key is missing. A value that the
+        message tables of a newer server have added does not raise. For such a value, return an `Untranslated`
         placeholder, which is converted later.
         """
         value = self.take(key)
