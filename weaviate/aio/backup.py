@@ -131,7 +131,7 @@ class AsyncBackup:
     async def get_all(self, backend: str) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
 
-        Needs server 1.30.12, or 1.31.5 and later.
+        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later.
         """
         _, storage = _check_place("", backend)
         require_server("1.30.12, 1.31.5", "backup.get_all", self._connection.server_version)

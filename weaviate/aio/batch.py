@@ -578,7 +578,11 @@ class AsyncBatch(BatchState[TaskEngine]):
             raise
 
     def _raise_errors(self, engine: TaskEngine, hint: str = _SEE_FAILED) -> None:
-        """Raise errors of earlier requests, unless a `BatchError` at the end of the block reports their items."""
+        """Raise the first pending error of an earlier request or callback, with `hint` added to its message.
+
+        Inside a `with` block that has `raise_on_error`, errors of requests are discarded instead, because a
+        `BatchError` reports their items at the end of the block.
+        """
         if engine.errors and engine.settings.raise_on_error and self._blocks.is_in_block(engine):
             engine.drop_request_errors()
         engine.raise_errors(hint)

@@ -28,7 +28,7 @@ class AsyncCluster:
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 
-        `output` is "minimal" or "verbose". Newer servers list shards only with "verbose".
+        `output` is "minimal" or "verbose". Servers 1.24 and later list shards only with "verbose".
         """
         check_type(output, str | None, "output")
         if class_name is None:

@@ -108,9 +108,10 @@ class AsyncQuery:
     @overload
     def multi_get(self, get_builder: Sequence[HasRows[First]]) -> AsyncTypedMultiGet[Sequence[list[First]]]: ...
     def multi_get(self, get_builder: Any) -> AsyncMultiGetBuilder | AsyncTypedMultiGet[Any]:
-        """Send several queries for objects in one request.
+        """Combine several queries for objects into one builder, whose `do()` sends them in one request.
 
-        For typed classes, `do()` returns a list of objects for each query, in a tuple if the queries are in a tuple.
+        For typed classes, `do()` returns a list of objects for each query. These lists are in a tuple if `get_builder`
+        is a tuple, and in a list otherwise.
         """
         queries = get_builder if is_list_or_tuple(get_builder) else ()
         if any(isinstance(query, GetQuery) and not isinstance(query, AsyncGetBuilder) for query in queries):

@@ -101,8 +101,8 @@ class AsyncSchema:
         """Create one class. Unknown keys cause a warning and are sent as they are.
 
         Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the class stays without it, and the error names it.
-        Create the other class and repeat the call to add it.
+        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
+        and the error names the cross-reference. To add it, create the other class and repeat the call.
         """
         await self._create([self._checked(await json_object_async(schema_class, "schema_class"))])
 
@@ -242,7 +242,8 @@ class AsyncSchema:
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
 
-        Returns the server's answer, for all shards a list of answers.
+        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
+        shard.
         """
         name = class_name_of(class_name)
         check_type(status, str, "status")
@@ -288,7 +289,10 @@ class AsyncSchema:
         )
 
     async def _run_flow(self, flow: Flow[Any]) -> Any:
-        """Run a flow. `verify` of generated modules calls this, because both the sync and the async client have it."""
+        """Run a flow on the client's connection, and return its result.
+
+        The function `verify` in a generated module of typed classes calls this method, which both clients have.
+        """
         return await self._connection.run(flow)
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:

@@ -33,7 +33,8 @@ class AsyncTypedGet(
 ):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
-    In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
+    In annotations, write `TypedGet[Article]`. The second type parameter is the names of the class's vectors, and the
+    third is the type of each result.
     """
 
     if TYPE_CHECKING:

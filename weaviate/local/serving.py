@@ -78,7 +78,7 @@ def serve(
 
     `path`: the file for the data. By default the data is in memory.
     `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
-    the vectors of the classes that name a text2vec module, unless `grpc_port` is None.
+    the vectors of the classes that name a text2vec module, unless `grpc_port` is None without `production_schema`.
     `generator`, `reranker`: as for `Client`. The defaults are `echo_generator` and `word_reranker`.
     `production_schema`: accept classes with replication, a dynamic index, or any module.
     `port`: the HTTP port. 0 picks a free port.
