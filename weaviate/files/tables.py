@@ -98,7 +98,9 @@ def pandas_values(column: Any) -> list[Any]:
     if not PLAIN_TYPES.issuperset(map(type, values)):
         values = [plain_value(value) for value in values]
     missing = column.isna()
-    return [None if gone else value for value, gone in zip(values, missing, strict=True)] if missing.any() else values
+    if not missing.any():
+        return values
+    return [None if is_missing else value for value, is_missing in zip(values, missing, strict=True)]
 
 
 def column_values(column: Any) -> list[Any]:
