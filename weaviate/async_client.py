@@ -1,4 +1,4 @@
-"""The asyncio client."""
+"""`AsyncClient`: the entry point for using a Weaviate server from asyncio code."""
 
 from __future__ import annotations
 

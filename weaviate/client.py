@@ -1,4 +1,4 @@
-"""The blocking client."""
+"""`Client`: the entry point for using a Weaviate server with blocking calls. `BaseClient` has its settings."""
 
 from __future__ import annotations
 

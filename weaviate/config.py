@@ -1,4 +1,4 @@
-"""Settings of a client."""
+"""`Config`, `ConnectionConfig` and `Retry`: the optional settings that a program passes to a client."""
 
 from __future__ import annotations
 

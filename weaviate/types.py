@@ -1,4 +1,4 @@
-"""Types of public signatures."""
+"""Type aliases and protocols for the client's public signatures, and helpers that narrow types."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class TypedClass:
 
 
 class PydanticModel(Protocol):
-    """An object of a pydantic model."""
+    """The type of an instance of any pydantic model. This protocol avoids importing pydantic for type hints."""
 
     @property
     def model_fields_set(self) -> set[str]:

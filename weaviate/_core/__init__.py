@@ -2,7 +2,7 @@
 
 On import, this file checks whether weaviate-client was installed over this package. The check can't be in
 `weaviate/__init__.py`, because that file is overwritten in this case. Other modules may be overwritten too, so this
-file imports none of them.
+file imports no module of this package.
 """
 
 # ruff: noqa: PTH110, PTH118, PTH120, PTH202 - pathlib takes longer to import than this package
@@ -51,7 +51,10 @@ def _has_foreign_files() -> bool:
 
 
 def _installed_sizes(distribution: str) -> dict[str, int]:
-    """Return the path and the recorded size of each file of a distribution in this package's site-packages."""
+    """Return the path and the recorded size of each file of a distribution in this package's site-packages.
+
+    Files without a recorded size are left out.
+    """
     from importlib.metadata import distributions
 
     found = distributions(name=distribution, path=[os.path.dirname(_FOLDER)])

@@ -199,7 +199,7 @@ def without_named_vectors(definition: JsonObject) -> JsonObject:
 def creatable(definition: JsonObject) -> JsonObject:
     """Return a class definition that was read from a server, without the settings that a new class must not have.
 
-    Those are the settings that the server computes, and `shardingConfig` if the class has multi-tenancy.
+    The settings that the server computes are removed. So is `shardingConfig`, if the class has multi-tenancy.
     """
     result: JsonObject = omit_everywhere(COMPUTED_SETTINGS, definition)
     return omit(result, "shardingConfig") if has_tenants(result) else result

@@ -43,7 +43,7 @@ class CommandParser(argparse.ArgumentParser):
 def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool = False) -> str:
     """Return `message` with stars in place of the command-line arguments that may be secrets.
 
-    These are passwords in URLs, and the values of header options and of options such as `--api-key`.
+    The stars replace passwords in URLs, and the values of header options and of options such as `--api-key`.
 
     `are_valid` means that the arguments were parsed without an error. Then only passwords in URLs and an unquoted
     `--header Name: key` are hidden. The shell splits that header in two, so the parser takes the key for a file name,

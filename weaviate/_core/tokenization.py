@@ -1,4 +1,4 @@
-"""Tokenizations of text properties, and stopwords."""
+"""Split texts into tokens as the server's tokenizations do, and find the stopwords of a property."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ def _plain(letter: str) -> str:
 
 
 def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any]) -> frozenset[str]:
-    """Return the stopwords of a property: those of its own preset, or of its class."""
+    """Return the stopwords of a property's own preset. If the property has no preset, return the class's stopwords."""
     if preset := definition.get("textAnalyzer", {}).get("stopwordPreset"):
         return frozenset(inverted_index.get("stopwordPresets", {}).get(preset) or STOPWORDS[preset])
     settings = section(inverted_index, "stopwords")

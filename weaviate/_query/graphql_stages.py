@@ -42,7 +42,9 @@ class GraphQLOffError(Exception):
 def post(query: StagedQuery) -> Flow[JsonObject]:
     """Send a query to `/v1/graphql`, and return the decoded response. This is the last stage.
 
-    Raises `GraphQLOffError` if the response shows that this client can't use the GraphQL API.
+    Raises `GraphQLOffError` if the response shows that this client can't use the GraphQL API. The exception is a 403
+    from a server that is too old for search messages, the alternative to GraphQL. That response is handled like any
+    other unexpected status.
     """
     apis = query.context.connection.apis
     request = post_graphql(query, query.operation_name)

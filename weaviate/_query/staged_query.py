@@ -54,7 +54,7 @@ _LOG = logging.getLogger("weaviate")
 
 @dataclass(frozen=True, slots=True)
 class QueryContext:
-    """The parts of a client that the stages use."""
+    """The connection and the caches of a client, for the stages (processing steps) that a query passes through."""
 
     connection: BaseConnection
     catalog: Catalog

@@ -262,7 +262,7 @@ class Patience:
 
 
 def outage_of(error: BaseException) -> Outcome | None:
-    """Return the connection error or the response behind an error, if the server or a provider is temporarily down.
+    """Return an error's cause, a connection error or a response, if the server or a provider is temporarily down.
 
     Return None for any other error.
     """

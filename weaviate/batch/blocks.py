@@ -1,4 +1,4 @@
-"""Track the `with client.batch` blocks of threads and tasks, so that several of them can share one batch.
+"""Track the `with client.batch` blocks of threads and tasks, so that several blocks can share one batch.
 
 A block is the outermost `with` statement of a thread or task. Each block has its own queue, settings and failures.
 
@@ -175,8 +175,8 @@ class Blocks(Generic[EngineT]):
     def unowned(self, bound: Block | None) -> list[EngineT]:
         """Return the other engines that have unsent items which may belong to the caller.
 
-        For a caller in a `with` block, these are the engines with items that no open block is responsible for. For a
-        caller without a block, all other engines count.
+        For a caller in a `with` block, the result has the engines with items that no open block is responsible for. For
+        a caller without a block, all other engines count.
         """
         with self._lock:
             return self._to_wait_for(self._unowned if self._known_block(bound) else self._engines(), bound)
@@ -251,6 +251,10 @@ class Blocks(Generic[EngineT]):
 
     def configure(self, settings: BatchSettings, bound: Block | None) -> EngineT | None:
         """Set the settings of the caller's open block, or of its next block.
+
+        The settings also become `self.configured`, the default for all later blocks. The exception is a call of
+        `client.batch(...)` from an asyncio task, or from a thread other than the main thread. `bound` is the block of
+        the object from `with client.batch as batch`, if the call was made on that object.
 
         Return the engine that now uses the settings, or None if they are deferred because another caller's block is
         open.

@@ -466,7 +466,11 @@ class Delivery:
         return [Chunk(chunk.items[middle:]), Chunk(chunk.items[:middle])]
 
     def _give_up(self, chunk: Chunk, error: WeaviateBaseError) -> None:
-        """Mark the items of a chunk as failed, and record the error so that the user's next call raises it."""
+        """Mark the items of a chunk as failed, and record the error so that the user's next call raises it.
+
+        The error is recorded only if at least one of the items is still in flight. Inside a `with` block that has
+        `raise_on_error`, the recorded error is discarded later, and the end of the block raises `BatchError` instead.
+        """
         # If the block has already given up on the items, the error would be raised in an unrelated later block.
         if _in_flight(chunk.items):
             self._result.errors.append(error)
@@ -476,7 +480,8 @@ class Delivery:
         """Look up objects that a failed request may have stored. Mark each object that is found as stored.
 
         All lookups together take at most one read timeout. Objects that were not looked up by then are sent again. If
-        several objects have the same uuid and one of them is not found, all are sent again, so that the last one wins.
+        several objects have the same uuid and any is not found, all objects with that uuid are sent again, so that the
+        last object wins.
         """
         end = self._end_of_look_ups()
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)

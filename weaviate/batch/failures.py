@@ -127,7 +127,8 @@ def report_failures(own: Sequence[Failure], unowned: Sequence[Failure], settings
     """At the end of a block, warn about failures that the program has not seen, or raise `BatchError`.
 
     `own` has the failures of the block, which are raised if `raise_on_error` is set. `unowned` has the failures of
-    items that belong to no block. These are only counted in the warning, because they may contain another user's data.
+    items that belong to no block. The unowned failures are never raised, only counted in the warning, because they may
+    contain another user's data.
     """
     candidates = unowned if settings.raise_on_error or settings.has_own_callback else (*own, *unowned)
     new = [each for each in candidates if not (each.is_read or each.is_warned_of or each.is_called_back)]

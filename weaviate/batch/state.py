@@ -23,7 +23,7 @@ EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
 
 
 class BatchState(Generic[EngineT]):
-    """The base class of `Batch` and `AsyncBatch`."""
+    """The base class of `Batch` and `AsyncBatch`. It finds the engine (the queue and its sender) of the caller."""
 
     __slots__ = ("__dict__", "__weakref__", "_block")  # the batches of all blocks share one `__dict__`
 

@@ -120,7 +120,7 @@ class _SelectableField(Generic[T]):
 
 
 class AdditionalExpression(Generic[R, V]):
-    """The additional values in a query."""
+    """The value of `Article.additional`. Its attributes are query expressions for the uuid, the distance and so on."""
 
     __slots__ = ("_step", "_vectors")
 
@@ -356,7 +356,7 @@ class Group(Generic[M]):
 
 
 class AdditionalField(Selectable[R]):
-    """An additional value in a query."""
+    """The base of the query expressions that select a field of `_additional`, such as `Article.additional.distance`."""
 
     __slots__ = ()
 

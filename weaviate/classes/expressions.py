@@ -135,7 +135,7 @@ class Sortable(Filterable[R]):
 
 
 class Comparable(Sortable[R], Generic[R, T]):
-    """A property that can be compared by Python's operators."""
+    """A query expression whose operators, such as `==` and `<`, build filters: `Article.word_count > 100`."""
 
     __slots__ = ()
 
@@ -160,7 +160,7 @@ class Comparable(Sortable[R], Generic[R, T]):
     __hash__ = object.__hash__
 
     def contains_any(self, values: SequenceNotStr[T]) -> Condition[R]:
-        """Match objects whose value is one of these."""
+        """Match objects whose value is one of `values`."""
         return self._contains("ContainsAny", values)
 
     def contains_none(self, values: SequenceNotStr[T]) -> Condition[R]:
@@ -178,7 +178,7 @@ class Comparable(Sortable[R], Generic[R, T]):
 
 
 class UuidExpression(Comparable[R, uuid.UUID | str], Sortable[R]):
-    """A uuid in a query."""
+    """The query expression for a `uuid` property or an object's own uuid. Use it to select, filter and sort."""
 
     __slots__ = ()
 
@@ -193,7 +193,7 @@ def _words(text: Any) -> Any:
 
 
 class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
-    """A text in a query."""
+    """The query expression for a `text` property, such as `Article.title`. Use it to select, filter and sort."""
 
     __slots__ = ()
 
@@ -225,7 +225,7 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
 
 
 class IntExpression(Comparable[R, int], Sortable[R]):
-    """An int in a query."""
+    """The query expression for an `int` property. Use it to select, filter, sort and aggregate."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -237,7 +237,7 @@ class IntExpression(Comparable[R, int], Sortable[R]):
 
 
 class NumberExpression(Comparable[R, float], Sortable[R]):
-    """A float in a query."""
+    """The query expression for a `number` property. Use it to select, filter, sort and aggregate."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -249,7 +249,7 @@ class NumberExpression(Comparable[R, float], Sortable[R]):
 
 
 class BooleanExpression(Comparable[R, bool], Sortable[R]):
-    """A bool in a query."""
+    """The query expression for a `boolean` property. Use it to select, filter, sort and aggregate."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -261,7 +261,7 @@ class BooleanExpression(Comparable[R, bool], Sortable[R]):
 
 
 class DateExpression(Comparable[R, datetime.datetime], Sortable[R]):
-    """A datetime in a query."""
+    """The query expression for a `date` property. Use it to select, filter, sort and aggregate."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -339,7 +339,7 @@ class ListExpression(Sized[R], Generic[R, T]):
 
 
 class UuidListExpression(ListExpression[R, uuid.UUID | str]):
-    """A list of uuids in a query."""
+    """The query expression for a `uuid[]` property. Use it to select the list, or to filter by its items."""
 
     __slots__ = ()
 
@@ -349,7 +349,7 @@ class UuidListExpression(ListExpression[R, uuid.UUID | str]):
 
 
 class GeoExpression(Filterable[R]):
-    """Geographic coordinates in a query."""
+    """The query expression for a `geoCoordinates` property. Use it to select, or to filter with `within`."""
 
     __slots__ = ()
     _is_property: Literal[True]
@@ -374,7 +374,7 @@ class GeoExpression(Filterable[R]):
 
 
 class PhoneExpression(Value[R, PhoneNumber]):
-    """A phone number in a query."""
+    """The query expression for a `phoneNumber` property. It can be selected, but not used in filters or sorts."""
 
     __slots__ = ()
     _is_property: Literal[True]

@@ -61,7 +61,7 @@ class Tally(Metric[R, T_co]):
 
 
 class _CountField:
-    """An attribute of `Metrics` that creates a `Tally`."""
+    """A descriptor for a count such as `agg.count`. It returns a `Tally`, a metric that is 0 without values."""
 
     def __init__(self, key: str) -> None:
         self._key = key
@@ -71,7 +71,7 @@ class _CountField:
 
 
 class _MetricField(Generic[T_co]):
-    """An attribute of `Metrics` that creates a `Metric`."""
+    """A descriptor for a metric such as `agg.mean`. It returns the `Metric` that an aggregate query can select."""
 
     def __init__(self, key: str, decode: Callable[[Any], T_co]) -> None:
         self._key = key
@@ -82,7 +82,7 @@ class _MetricField(Generic[T_co]):
 
 
 class Metrics(Generic[R]):
-    """The metrics that properties of every type have."""
+    """The base of the values of `agg`, as in `Article.title.agg`. It has the metrics that all data types share."""
 
     __slots__ = ("property",)
 
@@ -94,7 +94,7 @@ class Metrics(Generic[R]):
 
 
 class TextMetrics(Metrics[R]):
-    """The metrics of a text."""
+    """The metrics that an aggregate query can select for a text property: `Article.title.agg.top_occurrences()`."""
 
     __slots__ = ()
 
@@ -104,7 +104,7 @@ class TextMetrics(Metrics[R]):
 
 
 class NumberMetrics(Metrics[R]):
-    """The metrics of a number."""
+    """The metrics that an aggregate query can select for a number property: `Article.rating.agg.mean`."""
 
     __slots__ = ()
 
@@ -117,7 +117,7 @@ class NumberMetrics(Metrics[R]):
 
 
 class IntMetrics(NumberMetrics[R]):
-    """The metrics of an int."""
+    """The metrics that an aggregate query can select for an int property: `Article.word_count.agg.sum`."""
 
     __slots__ = ()
 
@@ -139,7 +139,7 @@ class BooleanMetrics(Metrics[R]):
 
 
 class DateMetrics(Metrics[R]):
-    """The metrics of a datetime."""
+    """The metrics that an aggregate query can select for a date property: `Article.published.agg.maximum`."""
 
     __slots__ = ()
 

@@ -1,7 +1,7 @@
 """The path from a queried class to a property, through cross-references and nested objects.
 
-`R` is the class that a query is for. It stays the same behind references, so that type checkers report properties of
-other classes.
+`R` is the class that a query is for. It stays the same when a path follows a cross-reference, so that type checkers
+report properties of other classes.
 """
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
@@ -56,7 +56,7 @@ class Step(Generic[R, Target_contra]):
 
 
 class NestedStep(Step[R, Any]):
-    """The step from a nested object to its properties."""
+    """The step of a property path that leads into a nested object, as from `Article.details` to its `isbn`."""
 
     __slots__ = ()
 
@@ -79,7 +79,7 @@ class NestedStep(Step[R, Any]):
 
 
 class Selectable(Generic[R]):
-    """A property that a query can select."""
+    """The base of all query expressions, such as `Article.title`. A query can select any of these expressions."""
 
     __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
 

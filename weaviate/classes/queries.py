@@ -511,8 +511,8 @@ class TypedAggregate(
 def _expanded(item: Any, model: type[Model]) -> list[Selectable[Any]]:
     """Expand one item of a selection into a list of properties. A single property gives a list of itself.
 
-    A whole class, or a class behind a reference, gives the uuid and all properties except references and blobs, which
-    are costly to read.
+    The queried class, or a referenced class such as `Article.has_authors.on(Author)`, gives the uuid and the properties
+    of that class. Cross-references and `blob` properties are left out, because they are costly to read.
     """
     if item is not model and not isinstance(item, Path):
         return [item]

@@ -93,7 +93,8 @@ class RecordType(type):
 class Properties(metaclass=RecordType):
     """The base of a generated class that declares properties, so that two classes can inherit them.
 
-    Those are the typed class, and the `Path` class that offers the same properties behind a cross-reference.
+    The first is the typed class. The second is its `Path` class, which offers the same properties to queries that reach
+    the class through a cross-reference.
     """
 
 
@@ -237,7 +238,7 @@ class Record(metaclass=RecordType):
 
 
 class Nested(Record):
-    """An object that is the value of a property."""
+    """The base of the generated classes for nested objects, the values of `object` and `object[]` properties."""
 
     def _note_change(self, property_: TypedProperty) -> None:
         if not self._complete:

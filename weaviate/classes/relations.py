@@ -63,7 +63,7 @@ class Nesting(MutableProperty, Generic[N, V]):
 
 
 class Object(Nesting[N, N]):
-    """A nested object."""
+    """Declares an `object` property on a typed class. Its value is an instance of a `Nested` class."""
 
     data_type = "object"
 
@@ -79,7 +79,7 @@ class Object(Nesting[N, N]):
 
 
 class ObjectList(Nesting[N, "list[N]"]):
-    """A list of nested objects."""
+    """Declares an `object[]` property on a typed class. Its value is a list of instances of a `Nested` class."""
 
     data_type = "object[]"
 
@@ -181,7 +181,7 @@ class Behind(Generic[R]):
 
 
 class _PathUuid:
-    """The descriptor for `uuid` on a class behind a reference. It returns the expression `additional.id`.
+    """The descriptor for `uuid` on the `Path` of a referenced class. It returns the expression `additional.id`.
 
     As in `Model`, the second overload lets mypy accept a class that has its own property named `uuid`.
     """
@@ -209,14 +209,21 @@ class _PathState(Behind[R]):
 
 
 class Path(_PathState[R], metaclass=RecordType):
-    """The properties of a class behind a reference, in a query for `R`."""
+    """The base of the generated classes that let a query for `R` use the properties of a referenced class.
+
+    `Article.has_authors.on(Author)` returns an instance. Its attributes are the query expressions for the properties of
+    `Author`, for use in a query for `Article`.
+    """
 
     uuid = _PathUuid()
     """The uuid of the referenced objects, same as `additional.id`. A property named `uuid` takes precedence."""
 
     @classmethod
     def behind(cls, step: Step[R, Any]) -> Self:
-        """Create an object whose attributes are the query expressions for this class's properties behind `step`."""
+        """Create an object whose attributes are the query expressions for this class's properties.
+
+        `step` is the cross-reference through which the query reaches this class.
+        """
         path = cls.__new__(cls)
         path._step = step
         path._expressions = {}
@@ -230,7 +237,7 @@ class Path(_PathState[R], metaclass=RecordType):
 
 
 class ObjectExpression(Selectable[R], Generic[R, T]):
-    """A nested object, or a list of them, in a query. Selecting it selects all of its properties.
+    """The query expression for an `object` or `object[]` property. Selecting it selects all nested properties.
 
     The nested properties are attributes of this expression: `Article.details.isbn`.
     """
@@ -290,10 +297,10 @@ class NestedPath(ObjectExpression[R, T], Behind[R]):
 
 
 class HasPath(Protocol[R, LeadsTo_co, Path_co]):
-    """A class that a reference may lead to."""
+    """The type of the argument of `ReferenceExpression.on`: a typed class that a cross-reference can lead to."""
 
     def behind(self, step: Step[R, LeadsTo_co], /) -> Path_co:
-        """Return the properties of the class behind a reference."""
+        """Return the query expressions for this class's properties, reached through the cross-reference `step`."""
         ...
 
 

@@ -124,7 +124,7 @@ def _problems(model: type[Model], unknown: Sequence[_Unknown], definition: JsonO
 
 
 def key_property(key: Any, class_name: str) -> TypedProperty:
-    """Return the property behind an argument such as `uuid=Ticket.number`, from which uuids are derived.
+    """Return the property from which uuids are derived, as named by an argument such as `uuid=Ticket.number`.
 
     Raises `TypeError` unless it is a top-level property with a single value, and `ValueError` if it is of another
     class.

@@ -74,7 +74,7 @@ def _phone(value: Any) -> JsonObject | None:
 
 
 class Text(TypedProperty):
-    """A text."""
+    """Declares a `text` property on a typed class. Its value is a `str`."""
 
     data_type = "text"
     expression_type = TextExpression
@@ -112,7 +112,7 @@ class Int(TypedProperty):
 
 
 class Number(TypedProperty):
-    """A float."""
+    """Declares a `number` property on a typed class. Its value is a finite `float`."""
 
     data_type = "number"
     expression_type = NumberExpression
@@ -131,7 +131,7 @@ class Number(TypedProperty):
 
 
 class Boolean(TypedProperty):
-    """A bool."""
+    """Declares a `boolean` property on a typed class. Its value is a `bool`."""
 
     data_type = "boolean"
     expression_type = BooleanExpression
@@ -150,7 +150,7 @@ class Boolean(TypedProperty):
 
 
 class Date(TypedProperty):
-    """A datetime with a time zone."""
+    """Declares a `date` property on a typed class. Its value is a `datetime` with a time zone."""
 
     data_type = "date"
     expression_type = DateExpression
@@ -169,7 +169,7 @@ class Date(TypedProperty):
 
 
 class Uuid(TypedProperty):
-    """A UUID."""
+    """Declares a property of the data type `uuid` on a typed class. Its value is a `uuid.UUID`."""
 
     data_type = "uuid"
     expression_type = UuidExpression
@@ -188,7 +188,7 @@ class Uuid(TypedProperty):
 
 
 class Blob(TypedProperty):
-    """Bytes, which servers store as base64 text."""
+    """Declares a `blob` property on a typed class. Its value is `bytes`, which servers store as base64 text."""
 
     data_type = "blob"
     expression_type = Value
@@ -213,7 +213,7 @@ class BlobHash(Text):
 
 
 class Geo(TypedProperty):
-    """Geographic coordinates."""
+    """Declares a `geoCoordinates` property on a typed class. Its value is a `GeoCoordinates`."""
 
     data_type = "geoCoordinates"
     expression_type = GeoExpression
@@ -232,7 +232,7 @@ class Geo(TypedProperty):
 
 
 class Phone(TypedProperty):
-    """A phone number."""
+    """Declares a `phoneNumber` property on a typed class. Its value is a `PhoneNumber`."""
 
     data_type = "phoneNumber"
     expression_type = PhoneExpression
@@ -293,42 +293,42 @@ class ListProperty(MutableProperty, Generic[V, I]):
 
 
 class TextList(ListProperty[str, str]):
-    """A list of texts."""
+    """Declares a `text[]` property on a typed class. Its value is a list of `str`."""
 
     data_type = "text[]"
     codec = Text.codec
 
 
 class IntList(ListProperty[int, int]):
-    """A list of ints."""
+    """Declares an `int[]` property on a typed class. Its value is a list of `int`."""
 
     data_type = "int[]"
     codec = Int.codec
 
 
 class NumberList(ListProperty[float, float]):
-    """A list of floats."""
+    """Declares a `number[]` property on a typed class. Its value is a list of finite `float`."""
 
     data_type = "number[]"
     codec = Number.codec
 
 
 class BooleanList(ListProperty[bool, bool]):
-    """A list of bools."""
+    """Declares a `boolean[]` property on a typed class. Its value is a list of `bool`."""
 
     data_type = "boolean[]"
     codec = Boolean.codec
 
 
 class DateList(ListProperty[datetime.datetime, datetime.datetime]):
-    """A list of datetimes with time zones."""
+    """Declares a `date[]` property on a typed class. Its value is a list of `datetime` with time zones."""
 
     data_type = "date[]"
     codec = Date.codec
 
 
 class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str"]):
-    """A list of UUIDs."""
+    """Declares a `uuid[]` property on a typed class. Its value is a list of `uuid.UUID`."""
 
     data_type = "uuid[]"
     codec = Uuid.codec

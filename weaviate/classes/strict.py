@@ -75,13 +75,17 @@ class Model(_Erased, record.Model):
 
 
 class Nested(record.Nested):
-    """An object that is the value of a property."""
+    """The base of the classes that `--strict` generates for nested objects, the values of `object` properties."""
 
     __strict__ = True
 
 
 class Path(_Erased, relations.Path[Any]):
-    """The properties of a class behind a reference."""
+    """The base of the path classes that `--strict` generates, one for each class that a cross-reference leads to.
+
+    `Article.has_authors.on(Author)` returns an instance. Its attributes are the query expressions for the properties of
+    `Author`, for use in a query for `Article`.
+    """
 
 
 class NestedPath(_Erased):
@@ -89,4 +93,4 @@ class NestedPath(_Erased):
 
 
 class Additional(_Erased, additional.Additional[Any]):
-    """The attribute `additional` of a class."""
+    """The descriptor for `additional` on a `--strict` class, which gives access to the uuid, distance and so on."""

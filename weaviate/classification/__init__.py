@@ -1,4 +1,4 @@
-"""Classifications: the server fills in properties from those of similar objects."""
+"""Classifications: the server fills in properties from the properties of similar objects."""
 
 from typing import TYPE_CHECKING
 

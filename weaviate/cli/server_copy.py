@@ -161,7 +161,7 @@ class ServerCopy:
     def _parts(self, source: str, definition: JsonObject) -> list[_Part]:
         """Return the parts to copy for a class: the class itself, or one part for each tenant.
 
-        Creates missing tenants.
+        Creates missing tenants. An offloaded tenant gets no part, and is reported as skipped.
         """
         target = definition["class"]
         for property_name in names_of_hashes(definition):

@@ -1,4 +1,4 @@
-"""The nodes of the server."""
+"""`client.cluster`: read the status of the server's nodes."""
 
 from typing import TYPE_CHECKING
 

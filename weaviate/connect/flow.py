@@ -326,7 +326,7 @@ class BackgroundThreads(Generic[K]):
 
 
 class BackgroundTasks(Generic[K]):
-    """Runs each flow in a task."""
+    """Runs flows concurrently, each in its own asyncio task. `start` begins a flow, and `wait` collects outcomes."""
 
     def __init__(self, run: Callable[[Work], Coroutine[Any, Any, object]]) -> None:
         self._run = run

@@ -268,7 +268,7 @@ class _Backoff:
 
 @dataclass(frozen=True, slots=True)
 class Token:
-    """An access token. Times are those of a monotonic clock; None if the lifetime is unknown."""
+    """An access token. Its times come from a monotonic clock, and are None if the lifetime is unknown."""
 
     header: str = field(repr=False)
     refresh_token: str | None = field(default=None, repr=False)

@@ -134,7 +134,7 @@ class Exchange:
 
 
 class Pooled(Protocol):
-    """The interface of a pooled connection."""
+    """The methods that a connection must have, so that the pool can reuse it and close it."""
 
     exchange: Exchange
 

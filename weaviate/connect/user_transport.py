@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class HttpxTransport(Protocol):
-    """`httpx2.BaseTransport` or `httpx.BaseTransport`."""
+    """The type of a transport that a user passes to a client: `httpx2.BaseTransport` or `httpx.BaseTransport`."""
 
     def handle_request(self, request: Any, /) -> Any:
         """Send a request."""
@@ -27,7 +27,7 @@ class HttpxTransport(Protocol):
 
 
 class AsyncHttpxTransport(Protocol):
-    """`httpx2.AsyncBaseTransport` or `httpx.AsyncBaseTransport`."""
+    """The type of a user's asyncio transport: `httpx2.AsyncBaseTransport` or `httpx.AsyncBaseTransport`."""
 
     async def handle_async_request(self, request: Any, /) -> Any:
         """Send a request."""

@@ -196,9 +196,9 @@ async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitabl
 
 
 def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
-    """Yield all rows converted to objects, in parts, for callers that don't use a batch engine.
+    """Yield all rows converted to objects, in chunks, for callers that don't use a batch engine.
 
-    `ask` runs a flow, and `size` is the batch size. If reading raises, the parts that are ready are yielded first.
+    `ask` runs a flow, and `size` is the batch size. If reading raises, the chunks that are ready are yielded first.
     """
     try:
         for part in rows.parts(size):
@@ -257,7 +257,7 @@ async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
 
 
 async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIterator[Part]:
-    """Yield the rows of a sync or async iterable in parts.
+    """Yield the rows of a sync or async iterable in parts (chunks of consecutive rows).
 
     The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
     """
@@ -282,7 +282,7 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
 
 
 async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
-    """Iterate over `parts` in a thread. If the iterator raises, first yield the parts that it had produced."""
+    """Iterate over `parts` (chunks of rows) in a thread. If the iterator raises, first yield the earlier chunks."""
     while True:
         some, error = await asyncio.to_thread(_read_some, parts)
         for part in some:
@@ -294,7 +294,7 @@ async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
 
 
 def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
-    """Read parts for about `_READ_SECONDS`. Return them, and the exception if the iterator raised."""
+    """Read chunks of rows for about `_READ_SECONDS`. Return the chunks, and the exception if the iterator raised."""
     some: list[T] = []
     end = time.monotonic() + _READ_SECONDS
     try:

@@ -32,7 +32,7 @@ class ExistingRows:
         self._sent: dict[Destination, CompactCounter] = {}
 
     def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
-        """Look up the uuids of the rows, and return the parts without the rows that already exist."""
+        """Look up the uuids of the rows, and return the parts (chunks of rows) without the rows that already exist."""
         wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
         existing = yield from self._look_up.find(wanted)
         for destination, found in existing.items():
@@ -45,7 +45,10 @@ class ExistingRows:
         ]
 
     def _without_existing(self, read: ReadPart, existing: set[str]) -> ReadPart:
-        """Return a part without the rows whose uuid is in `existing`, and record the remaining uuids as sent."""
+        """Return a chunk of rows without the rows whose uuid is in `existing`.
+
+        The remaining uuids are recorded as sent.
+        """
         kept = [uuid not in existing for _, uuid, _ in read.entries]
         if not all(kept):
             part = read.part

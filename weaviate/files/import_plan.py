@@ -118,7 +118,7 @@ class ImportPlan:
         self.names = self._column_names()
 
     def _names(self) -> Collection[str]:
-        """Return the names of the columns seen so far, or before the survey those that the source declares."""
+        """Return the names of the columns seen so far. If there are none yet, return the source's declared names."""
         names = list[object](self.columns)
         if not names and self.source.names:
             names = [*self.source.names, *self.edits.paths]

@@ -117,7 +117,10 @@ class CompactCounter:
 
 
 class RepeatedKeys:
-    """Collects duplicate values of a key column in `found`, up to `_SAMPLED_KEYS` of them."""
+    """Finds the values that occur more than once in a key column, and collects them in `found`.
+
+    Every key is counted, but `found` keeps at most `_SAMPLED_KEYS` duplicate values.
+    """
 
     def __init__(self) -> None:
         self.found: dict[str, None] = {}

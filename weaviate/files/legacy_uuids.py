@@ -1,7 +1,7 @@
 """Computes the uuids that earlier releases of this client gave to a row with `uuid="content"`.
 
 These uuids differ from today's uuid where a release read the row differently. An import looks these uuids up. If the
-class has one of them, the row replaces that object and creates no duplicate.
+class has an object with such an older uuid, the row replaces that object and creates no duplicate.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class LegacyUuids:
 
         `original`: the row before `RowEdits` changed it. `content`: the dict that this version hashes.
         `names`: other names of the class, such as aliases. Each name gives another uuid.
-        `is_converted`: False if the stored values are known to be those of the row.
+        `is_converted`: False if the stored values are known to equal the row's values.
         """
         contents = list(self._older_contents(row, content, is_converted=is_converted))
         if not self._source.has_cells and (self._unselected or original is not row):

@@ -265,7 +265,7 @@ class RowGroups:
         self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
-        """Add an object. Return True if the caller must `take` and process the part before reading the next object."""
+        """Add an object. Return True if the caller must `take` and process the buffered rows before the next object."""
         row = self._plain_copy(item) if is_plain_row(item) else None
         kept = row
         can_wait = row is not None
@@ -317,7 +317,7 @@ class RowGroups:
         return row
 
     def take(self) -> Part:
-        """Return the buffered rows as a part, which may be empty, and start a new part."""
+        """Return the buffered rows as a `Part` (a chunk of rows), which may be empty, and start a new buffer."""
         part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes)
         self._rows = []
         self._items = []
@@ -327,7 +327,7 @@ class RowGroups:
         return part
 
     def parts(self, objects: Iterable[Any]) -> Iterator[Part]:
-        """Yield the rows of all objects in parts. If the iterable raises, first yield the buffered rows."""
+        """Yield the rows of all objects in chunks. If the iterable raises, first yield the buffered rows."""
         try:
             for item in objects:
                 if item.__class__ is not dict and is_batch(item):

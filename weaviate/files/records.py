@@ -94,7 +94,7 @@ class _TextFile:
         return InputText(file, self._encoding, is_strict=in_advance)
 
     def part_size(self, size: int, *, in_advance: bool) -> int:
-        """Return the number of rows per part: `size`, or 1 when importing from a pipe, so that no row is delayed."""
+        """Return the number of rows to read at a time: `size`, or 1 from a pipe, so that no row is delayed."""
         return 1 if self.input.is_cut and not in_advance else size
 
 
@@ -136,7 +136,7 @@ class CellSource(Source):
             yield part
 
     def _validated_part(self, some: list[tuple[int, Any]]) -> Part:
-        """Return a part whose rows have one cell for each column.
+        """Return a `Part` (a chunk of rows) whose rows have one cell for each column.
 
         Empty rows are skipped. A row with the wrong number of cells becomes a `RecordError`.
         """
@@ -177,7 +177,7 @@ def _chunks(records: Iterator[tuple[int, Any]], size: int, text: InputText | Non
 
 
 class DelimitedSource(CellSource):
-    """A CSV file."""
+    """Reads the rows of an import from a CSV file, or from a text file with another separator, such as tabs."""
 
     def __init__(self, file: _TextFile, options: FileOptions, properties: Collection[str]) -> None:
         layout = _find_csv_layout(file, options, properties)
@@ -218,7 +218,7 @@ def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collecti
 
 
 class SheetSource(CellSource):
-    """A sheet of an Excel file."""
+    """Reads the rows of an import from one sheet of an Excel file."""
 
     is_sheet = is_like_export = True
 
@@ -300,7 +300,7 @@ def _is_failed_row(row: Any) -> bool:
 
 
 def _part_with_additional(line: int, row: Any) -> Part:
-    """Return a part with one row, and turn the uuid and the vectors in the row's `_additional` into columns.
+    """Wrap one row in a `Part` (a chunk of rows), and turn the uuid and vectors in its `_additional` into columns.
 
     In a file of failed objects, `_additional` also names the class and the tenant, which become the part's `shard`.
     """

@@ -61,7 +61,7 @@ class RowEdits:
         return [self.edit_row(row) if row.__class__ is dict else row for row in rows]
 
     def edit_part(self, part: Part) -> Part:
-        """Return a part with edited rows, which keeps the rows of the source as `originals`."""
+        """Return a chunk of rows with the edits applied. The result keeps the unedited rows as `originals`."""
         if not self.is_needed:
             return part
         rows = self.edit_rows(part.rows)

@@ -57,7 +57,9 @@ _WAITING_SECONDS = 1.0
 
 
 class RowImport:
-    """Converts the rows of an import to objects. `feed` takes parts, and `ready` has their objects in the same order.
+    """Converts the rows of an import to objects.
+
+    `feed` takes parts, which are chunks of consecutive rows. `ready` has their objects in the same order.
 
     First call `open`, `find_class`, `survey` and `start`, in this order. `open` and `survey` read the source.
     `find_class` and `start` are flows, which send requests.
@@ -208,12 +210,12 @@ class RowImport:
         yield from self._prepare(self.main)
 
     def groups(self, batch_size: int | None) -> RowGroups:
-        """Return a `RowGroups` that collects this import's objects, or the rows of its table, into parts."""
+        """Return a `RowGroups` that collects this import's objects, or the rows of its table, into chunks."""
         row_of = self.source.row_of if isinstance(self.source, ObjectSource) else dict[str, Any]
         return RowGroups(row_of, self.request, batch_size)
 
     def parts(self, batch_size: int | None) -> Iterator[Part]:
-        """Return an iterator over the rows of the source, in parts whose size suits the source and the batch size."""
+        """Return an iterator over the rows of the source, in chunks whose size suits the source and the batch size."""
         source = self.source
         has_functions = self.request.has_functions
         if isinstance(source, ObjectSource) and (source.is_stream or has_functions):
@@ -265,7 +267,7 @@ class RowImport:
         return self.request.patches and self.source.is_stream
 
     def _is_due(self, part: Part) -> bool:
-        """Count a part as buffered, and return True if the buffered rows should be processed now.
+        """Count a chunk of rows as buffered, and return True if the buffered rows should be processed now.
 
         That is the case after enough rows, bytes or time, and for a typed object. More columns allow more rows, because
         planning takes time for each column.
@@ -278,7 +280,7 @@ class RowImport:
         return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
     def _safe_to_buffer(self, part: Part) -> Part:
-        """Return a part that is safe to buffer. Rows of a stream are copied, because a generator may reuse them."""
+        """Return a chunk of rows that is safe to buffer. Rows of a stream are copied: a generator may reuse them."""
         if not self.source.is_stream:
             return part
         return replace(part, rows=list(map(detached, part.rows)), originals=list(map(detached, part.originals)))
@@ -341,7 +343,7 @@ class RowImport:
             self._make_ready(self._unresolved.popleft()[0])
 
     def take_ready(self) -> Iterator[ReadPart]:
-        """Remove and yield the parts that are ready to send."""
+        """Remove and yield the chunks of converted rows that are ready to send."""
         while self.ready:
             yield self.ready.popleft()
 
@@ -439,7 +441,7 @@ class RowImport:
         return self._other_destinations[key]
 
     def _read(self, destination: Destination, part: Part) -> None:
-        """Convert the rows of a part to objects. Move them to `ready`, or buffer them if they need a lookup."""
+        """Convert a chunk of rows to objects. Move the objects to `ready`, or buffer them if they need a lookup."""
         reader = destination.reader
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
         for note in destination.plan.decimals.notes.values():
@@ -465,7 +467,7 @@ class RowImport:
             self.ready.append(read)
 
     def _numbers_of(self, part: Part) -> range:
-        """Assign the next row indexes of the import to the rows of a part, and return them."""
+        """Assign the import's next row indexes to a chunk of rows, and return the indexes."""
         self._numbered += len(part.rows)
         return range(self._numbered - len(part.rows), self._numbered)
 
@@ -489,7 +491,7 @@ class RowImport:
                         older[position] = [repeat_uuid(each, count) for each in older[position]]
 
     def _make_ready(self, read: ReadPart) -> None:
-        """Record the uuids of a part to count the rows that replace earlier rows, and move the part to `ready`."""
+        """Move a chunk of rows to `ready`, and record its uuids to count the rows that replace earlier rows."""
         destination = read.destination
         if not destination.renumbers:
             keys = self._keys_of(read)
@@ -531,7 +533,7 @@ def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entr
 
 
 def _is_typed(part: Part) -> bool:
-    """Return True if a part ends with an object of a typed class.
+    """Return True if a chunk of rows ends with an object of a typed class.
 
     That object can't be buffered: it needs its uuid now, because the next object may refer to it.
     """

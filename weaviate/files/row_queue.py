@@ -94,7 +94,7 @@ class RowQueue:
         return self._spooled_bytes > _SPOOLED_BYTES
 
     def add(self, read: ReadPart) -> None:
-        """Encode and queue the objects of a part. Rows that are invalid or can't be encoded count as failed."""
+        """Encode and queue the objects of a chunk of rows. A row that is invalid or can't be encoded fails."""
         destination = read.destination
         part = read.part
         name = destination.class_name

@@ -113,7 +113,7 @@ class RowReader:
         return list(zip(properties, uuids or self.uuids.random, vectors, strict=False))
 
     def _read_row(self, row: JsonObject, part: Part, position: int) -> Entry:
-        """Return the properties, the uuid and the vector of the row at `position` in `part`.
+        """Return the properties, the uuid and the vector of the row at `position` in the chunk `part`.
 
         Raises one of `ROW_ERRORS` if the row is invalid.
         """
@@ -250,7 +250,7 @@ class Destination:
 
 @dataclass(slots=True)
 class ReadPart:
-    """A part of a source after it was read, with one entry for each of its rows.
+    """A chunk of consecutive rows after their conversion to objects, with one entry for each of its rows.
 
     `numbers`: the index of each row in the whole source, starting at 0.
     `repeats`: for each row, the number of earlier rows with the same uuid. It is filled only if the rows may have

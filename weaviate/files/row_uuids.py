@@ -37,7 +37,7 @@ class Spellings(Protocol):
 class RowUuids:
     """Chooses the uuids of rows, and collects other uuids under which the class may already have these rows.
 
-    The caller takes `older` and `keyless` after each part, and resets them.
+    The caller takes `older` and `keyless` after each chunk of rows, and resets them.
     `properties`: the name of the property of each column.
     `may_have_converted`: returns False as long as all values were stored as the source has them.
     """
@@ -68,7 +68,9 @@ class RowUuids:
         """The positions of the rows of the current part that got a random uuid because their key is blank."""
 
     def choose(self, part: Part, position: int, values: JsonObject, key: str | None) -> str | None:
-        """Return the uuid of a row of `part`, or None if its key is blank. Adds its other possible uuids to `older`.
+        """Return the uuid of a row, or None if its key is blank. Adds its other possible uuids to `older`.
+
+        `part` is the chunk of rows that contains the row.
 
         `values`: the converted values of the row. A uuid that an earlier, failed import assigned is removed from them.
         `key`: the uuid from the key column or from the user's function.

@@ -28,7 +28,7 @@ class ArrowStream(Protocol):
 
 
 class ArrowDataset(Protocol):
-    """A dataset of pyarrow."""
+    """The type of a pyarrow dataset as the source of an import. This protocol avoids importing pyarrow."""
 
     def to_batches(self) -> Iterator[Any]: ...
 
@@ -214,7 +214,7 @@ class Source(ABC):
 
     @abstractmethod
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
-        """Yield all rows, in parts of up to `size`. `vectors` names the columns that hold vectors."""
+        """Yield all rows, in chunks of up to `size` rows. `vectors` names the columns that hold vectors."""
 
 
 def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:

@@ -90,7 +90,7 @@ def sheet_names(path: str) -> list[str]:
 
 
 def _exceeded_limits(archive: ZipFile) -> Iterator[str]:
-    """Yield a message for each size limit that a part of the workbook exceeds."""
+    """Yield a message for each size limit that an XML file inside the workbook's zip archive exceeds."""
     for part in archive.infolist():
         if part.file_size > LARGEST_CELL and part.filename.endswith((".xml", ".rels")):
             limit = LARGEST_SHEET if "worksheets/" in part.filename else LARGEST_PART

@@ -192,7 +192,9 @@ def plain_value(value: Any) -> Any:
 
 
 def references(items: Any) -> list[JsonObject] | None:
-    """Convert a list of beacon strings to cross-reference dicts. Returns None for any other list.
+    """Convert a list of beacon strings to cross-reference dicts. Return None unless the first item is a beacon.
+
+    Only the first item is tested. If it is a beacon, every item becomes `{"beacon": item}`.
 
     Tables have no better type for cross-references than a list of strings.
     """

@@ -47,7 +47,7 @@ class TwinVectors:
         self._can_read = True
 
     def may_be_in(self, read: ReadPart) -> bool:
-        """Return True if a part has rows whose `vector` may be outdated, so that `drop_outdated` must check them."""
+        """Return True if a chunk of rows may have an outdated `vector`, so that `drop_outdated` must check it."""
         return any(True for _ in self._positions(read))
 
     def _positions(self, read: ReadPart) -> Iterator[int]:
@@ -79,7 +79,11 @@ class TwinVectors:
                     self._say_unknown()
 
     def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
-        """Return the stored objects with their vectors, by uuid. Returns {} without the permission to read."""
+        """Return the stored objects with their vectors, by uuid.
+
+        Returns {} without a request if the destination can have no objects yet, or if the import has
+        `if_exists="skip"`. Also returns {} if the user lacks the permission to read, and then gives the user a note.
+        """
         if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
             return {}
         try:

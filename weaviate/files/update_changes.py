@@ -279,7 +279,11 @@ class Changes:
 def _unknown_names(
     values: Mapping[str, Any], known: Mapping[str, JsonObject], prefix: str = ""
 ) -> Iterator[tuple[str, list[str]]]:
-    """Yield the path of each value that has no property in `known`, and the valid names at that level of nesting."""
+    """Yield the path of each value that has no property in `known`, and the valid names at that level of nesting.
+
+    An unknown key of a nested object is skipped if its value is None. `prefix` is the path of the enclosing nested
+    object, such as "address.".
+    """
     for name, value in values.items():
         if name not in known:
             if value is not None or not prefix:

@@ -147,42 +147,42 @@ class NearMedia(Filter):
 
 
 class NearImage(NearMedia):
-    """A search by image."""
+    """The `nearImage` argument of a query, which searches by an image in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.IMAGE)
 
 
 class NearVideo(NearMedia):
-    """A search by video."""
+    """The `nearVideo` argument of a query, which searches by a video in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.VIDEO)
 
 
 class NearAudio(NearMedia):
-    """A search by audio."""
+    """The `nearAudio` argument of a query, which searches by audio in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.AUDIO)
 
 
 class NearDepth(NearMedia):
-    """A search by depth image."""
+    """The `nearDepth` argument of a query, which searches by a depth image in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.DEPTH)
 
 
 class NearThermal(NearMedia):
-    """A search by thermal image."""
+    """The `nearThermal` argument of a query, which searches by a thermal image in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.THERMAL)
 
 
 class NearIMU(NearMedia):
-    """A search by motion data."""
+    """The `nearIMU` argument of a query, which searches by the data of a motion sensor in base64."""
 
     def __init__(self, content: AnyDict) -> None:
         super().__init__(content, MediaType.IMU)

@@ -125,7 +125,10 @@ def _has_empty_braces(selections: Sequence[SelectionNode]) -> bool:
 
 
 def merge(selections: Sequence[SelectionNode]) -> tuple[SelectionNode, ...]:
-    """Merge fields of the same name and fragments on the same class. Servers resolve only the first of them."""
+    """Merge fields of the same name, and fragments on the same class.
+
+    If a query repeats a field or a fragment, servers resolve only its first occurrence.
+    """
     if len(selections) == 1:
         return (selections[0],)
     merged: dict[object, SelectionNode] = {}
@@ -189,7 +192,7 @@ class AdditionalProperties:
 
 
 class AdditionalSelection:
-    """The `_additional` selection of one query."""
+    """Collects the `_additional` fields that the calls of `with_additional` select for one query."""
 
     def __init__(self, checker: ArgumentChecker) -> None:
         self._checker = checker

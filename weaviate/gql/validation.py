@@ -262,7 +262,11 @@ def argument_errors(name: str, arguments: Mapping[str, ValueNode], classes: Mapp
 
 
 def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str, str]]:
-    """Yield (argument, property name) for each property that a query groups by or searches in."""
+    """Yield (argument, property name) for each property that a query groups by or searches in.
+
+    Only the first element of a `groupBy` path is yielded, and only if it is not an internal name. The properties of a
+    search are skipped if the server does not read them, for example in a hybrid search with `alpha` 1.
+    """
     groups = arguments.get("groupBy")
     for name in _steps(_entries(groups).get("path", groups))[:1]:
         if name not in _INTERNAL:

@@ -71,8 +71,9 @@ SERVER_ERRORS = (UnexpectedStatusCodeException, WeaviateConnectionError, Incompl
 class CopyOrder:
     """The instructions for replacing one class.
 
-    The objects of the class `source` are copied to the class `copy`. Then `name` becomes an alias of the copy. If
-    `refills` is True, `name` becomes a new class instead, which is filled from the copy.
+    The objects of the class `source` are copied to a new class with the wanted definition, the class `copy`. Then
+    `name` becomes an alias of the copy. If `refills` is True, `name` becomes a new class instead, which is filled from
+    the copy.
 
     `request` is the digest of the wanted class, and `definition` is the definition of the copy. `kept_vectors` maps the
     new name of each copied vector to its old name.
@@ -104,8 +105,10 @@ class CopyOrder:
         """Return the definition of the copy or the final class, with the marks that show that a migration created it.
 
         A mark is a word in the class's `stopwords.removals`. The copy gets a mark that identifies this migration. A
-        class behind an alias gets a mark that names the alias, but only if a migration creates or has created that
-        alias.
+        class that an alias points to gets a mark that names the alias, but only if a migration creates or has created
+        that alias.
+
+        The copy is the new class that receives the objects. The final class is the class that has them in the end.
         """
         name = definition["class"]
         new_alias = self.name if self.name == self.source else None
@@ -118,7 +121,8 @@ class CopyOrder:
     def is_copy(self, definition: JsonObject | None) -> bool:
         """Return True if a class definition has the mark that identifies it as the copy of this order.
 
-        The mark is a word that the migration stores in the copy's `stopwords.removals`.
+        The copy is the new class that receives the objects. The mark is a word that the migration stores in the copy's
+        `stopwords.removals`.
         """
         return definition is not None and copy_mark(self.request, self.copy) in marks_of(definition)
 
@@ -185,7 +189,7 @@ def is_source_in_use(checkpoint: Checkpoint, inventory: Inventory) -> Flow[bool]
     """Return True if the name that programs use still leads to the original source class.
 
     The result is False if the source was deleted or replaced by another class, or if the alias has moved. From then on,
-    the copy must not be updated from the source or discarded.
+    the copy (the new class that receives the objects) must not be updated from the source or discarded.
     """
     order = checkpoint.order
     found = inventory.classes.get(order.source)
@@ -210,8 +214,9 @@ def has_shards(definition: JsonObject, shards: Collection[str]) -> Flow[bool]:
 def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
     """Return True if the multi-tenant class `found` is the original source, and not a class created in its place.
 
-    The proof is an object that `found` had before the same object was written to `copy`. Only the first page of each
-    active tenant is read. The result is also True if those pages of the copy are empty.
+    The proof is an object that `found` had before the same object was written to `copy`, the new class that receives
+    the objects. Only the first page of each active tenant is read. The result is also True if those pages of the copy
+    are empty.
     """
     tenants = yield from schema_calls.read_tenants(found)
     copied_tenants = yield from schema_calls.active_tenants(copy)

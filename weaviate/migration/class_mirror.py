@@ -1,4 +1,8 @@
-"""Make the copy of a class equal to its source, while other programs write to the source."""
+"""Make the copy of a class equal to its source, while other programs write to the source.
+
+The source is the class that a migration replaces. The copy is a new class with the wanted definition, which receives
+the converted objects.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,8 @@ With this many rejections, the cause is probably not in the objects. For example
 class ClassMirror:
     """Synchronizes the copy with the source in rounds: copies new and changed objects, and removes deleted objects.
 
-    `writes` counts the changes that other programs made to the source after the first round.
+    The source is the class that is being replaced, and the copy is the new class that receives its objects. `writes`
+    counts the changes that other programs made to the source after the first round.
 
     Timestamps can't show whether a copy is up to date, because an object may change after it was read and before its
     copy is written. So the first round of a run compares the full contents, and keeps the fingerprints of each object
@@ -66,8 +71,8 @@ class ClassMirror:
     def catch_up(self, title: str) -> Flow[int]:
         """Run one round of synchronization, and return the number of objects that were new, changed or deleted.
 
-        A result of 0 means that the copy was already up to date. `title` labels the progress bar. Raises
-        `MigrationError` if objects can't be copied.
+        A result of 0 means that the copy (the new class that receives the objects) was already up to date. `title`
+        labels the progress bar. Raises `MigrationError` if objects can't be copied.
         """
         changes = 0
         with self._bar(f"{self._order.name}: {title}") as advance:
@@ -91,8 +96,8 @@ class ClassMirror:
     def follow_schema(self) -> Flow[list[str | None]]:
         """Give the copy the current properties and tenants of the source, and return the tenants.
 
-        The result is `[None]` for a class without tenants. All tenants are activated and stay active, because only an
-        active tenant can be made read-only.
+        The copy is the new class that receives the objects of the source class. The result is `[None]` for a class
+        without tenants. All tenants are activated and stay active, because only an active tenant can be made read-only.
         """
         yield from self._follow_properties()
         source = self._converter.old
@@ -244,7 +249,10 @@ def activate_tenants(definition: JsonObject, keeper: CheckpointKeeper) -> Flow[l
 
 
 def adopt_properties(source: JsonObject, order: CopyOrder) -> Flow[JsonObject]:
-    """Add the properties that the source has gained since the plan to the copy. Return the copy's definition."""
+    """Add the properties that the source has gained since the plan to the copy. Return the copy's definition.
+
+    The copy is the new class that receives the objects of the source class.
+    """
     copy = yield from schema_calls.read_class(order.copy)
     known = {*properties_by_name(copy), *order.renames, *order.drops}
     if added := [item for name, item in properties_by_name(source).items() if name not in known]:

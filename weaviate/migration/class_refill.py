@@ -1,6 +1,7 @@
 """Refill a recreated class from its copy, while other programs may write to the class.
 
-An object that another program writes is newer than its copy, so the refill writes only missing objects. The cursor is
+The copy is a temporary class that holds the objects while the class is deleted and created again. An object that
+another program writes is newer than its version in the copy, so the refill writes only missing objects. The cursor is
 saved after each page. A resumed run therefore does not restore objects that were refilled and then deleted. At the end,
 the class is compared with the copy.
 """
@@ -42,7 +43,10 @@ The identity stays valid as long as at least one object of these pages has not b
 
 
 class ClassRefill:
-    """Writes the objects of the copy back to the recreated class. `copy` is the definition of the copy."""
+    """Writes the objects back to a class that a migration has deleted and created again.
+
+    The objects come from the copy, a temporary class that holds them meanwhile. `copy` is its definition.
+    """
 
     def __init__(self, patience: Patience, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas) -> None:
         self._patience = patience
@@ -60,7 +64,10 @@ class ClassRefill:
         self._pages = 0
 
     def run(self, advance: Callable[[int], None]) -> Flow[None]:
-        """Write the objects of the copy that the recreated class still lacks. `advance` receives each page's size."""
+        """Write the objects that the recreated class still lacks, from the temporary class that holds them.
+
+        `advance` receives the number of objects in each page.
+        """
         yield from self._prepare()
         if self._keeper.state.phase == "clean up":
             return
@@ -73,8 +80,9 @@ class ClassRefill:
     def compare(self) -> Flow[None]:
         """Repair the replicas of the recreated and refilled class, then compare that class with the copy.
 
-        If other programs made writes that the refill may have lost or undone, they are recorded in the checkpoint. The
-        cleanup then keeps the copy, unless the user accepts the risk "writers".
+        The copy is the temporary class from which the class was refilled. If other programs made writes that the refill
+        may have lost or undone, they are recorded in the checkpoint. The cleanup then keeps the copy, unless the user
+        accepts the risk "writers".
         """
         target = yield from self._read_target()
         writes = Writes()
@@ -141,7 +149,10 @@ class ClassRefill:
         return found
 
     def _count_writes(self, target: ObjectAccess, writes: Writes) -> Flow[None]:
-        """Add to `writes` the objects that are new, changed or missing in `target`, compared with the copy."""
+        """Add to `writes` the objects that are new, changed or missing in `target`, compared with the copy.
+
+        The copy is the temporary class from which the recreated class was refilled.
+        """
         copy = ObjectAccess(self._copy, target.tenant)
         while pairs := (yield from copy.next_pairs(target, vectors=True)):
             contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}

@@ -97,8 +97,9 @@ class ClassReplacement:
     def upgrade_checkpoint(self) -> Flow[None]:
         """Upgrade a checkpoint that version 0.3.0 of this client wrote to the current format.
 
-        A copy now has a mark, which is a word in its definition that identifies the migration. Version 0.3.0 stored no
-        marks. The class with the copy's name gets the mark if `is_unmarked_copy` recognizes it as the copy.
+        A copy (the new class that receives the objects) now has a mark, which is a word in its definition that
+        identifies the migration. Version 0.3.0 stored no marks. The class with the copy's name gets the mark if
+        `is_unmarked_copy` recognizes it as the copy.
         """
         order = self.order
         state = self._keeper.state
@@ -142,8 +143,8 @@ class ClassReplacement:
     def look_for_writers(self) -> Flow[None]:
         """Watch the source for `_WATCH_SECONDS`, and raise `MigrationError` for writes that a refill could lose.
 
-        A refill deletes the class, creates it again, and fills it from the copy. This method does nothing if no refill
-        is planned, in local mode, or if the user accepts the risk "writers".
+        A refill deletes the class, creates it again, and fills it from a temporary copy. This method does nothing if no
+        refill is planned, in local mode, or if the user accepts the risk "writers".
         """
         if self.order.refills and self._watches:
             yield Pause(_WATCH_SECONDS)
@@ -151,7 +152,10 @@ class ClassReplacement:
             yield from self._gate.check_writers(self._mirror)
 
     def freeze(self) -> Flow[None]:
-        """Make the source read-only, and synchronize the copy until `Gate.prove` has verified that both are equal."""
+        """Make the source read-only, and synchronize the copy until `Gate.prove` has verified that both are equal.
+
+        The source is the class that is being replaced. The copy is the new class that receives its objects.
+        """
         repairs = 0
         is_in_process = self._connection.is_in_process
         for number in range(_ROUNDS):
@@ -176,8 +180,9 @@ class ClassReplacement:
     def switch(self) -> Flow[None]:
         """Take the read-only source out of use, and give its name to the class with the new definition.
 
-        The name becomes an alias of the copy. If the order has `refills`, the name becomes a new class instead, which
-        is filled from the copy. After an error, calling this method again resumes the switch.
+        The name becomes an alias of the copy, the new class that has received the objects. If the order has `refills`,
+        the name becomes a new class instead, which is filled from the copy. After an error, calling this method again
+        resumes the switch.
         """
         if self.is_in_use:
             yield from self._switch.check_collection_limit()
@@ -197,7 +202,8 @@ class ClassReplacement:
     def _pass_gate(self) -> Flow[JsonObject]:
         """Record the switch in the checkpoint, check that the copy is still verified, and return the copy's definition.
 
-        If the verification no longer holds, the source is frozen and compared again.
+        The copy is the new class that has received the source's objects. If the verification no longer holds, the
+        source is frozen and compared again.
         """
         for _ in range(_ROUNDS):
             copy = yield from self._gate.check_classes()
@@ -212,7 +218,8 @@ class ClassReplacement:
     def finish_switch(self) -> Flow[None]:
         """Complete a switch whose source is out of use, so that the name leads to the class with the new definition.
 
-        If the order has `refills`, this method also fills the recreated class from the copy.
+        If the order has `refills`, this method also fills the recreated class from the copy, the temporary class that
+        holds the objects.
         """
         self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
         if self._keeper.state.phase == "switch":
@@ -228,7 +235,7 @@ class ClassReplacement:
         """Delete the leftover class and the checkpoint, and give the new class the source's shard and tenant statuses.
 
         After a switch to an alias, the leftover is the old class, which is kept with the option `keep_old`. After a
-        class was recreated and refilled, the leftover is the copy.
+        class was recreated and refilled, the leftover is the copy, the temporary class that held the objects.
 
         Raises `MigrationError` if the leftover can't be deleted safely, or if writes of other programs may have been
         lost.
@@ -266,7 +273,7 @@ class ClassReplacement:
         """Restore the original statuses of the source's shards and tenants.
 
         Shards that the migration made read-only become writable. Tenants that it activated are deactivated, in both the
-        source and the copy.
+        source and the copy (the new class that receives the objects).
         """
         yield from self._allow_writes()
         if self._keeper.state.inactive_tenants:
@@ -277,7 +284,10 @@ class ClassReplacement:
             yield from self._keeper.save(inactive_tenants=())
 
     def discard(self) -> Flow[None]:
-        """Abandon a migration before its switch: delete the copy and the checkpoint, and restore the source."""
+        """Abandon a migration before its switch: delete the copy and the checkpoint, and restore the source.
+
+        The copy is the new class that was to receive the objects of the source class.
+        """
         yield from self._gate.delete_temporary_alias()
         yield from self._gate.discard_copy()
         yield from self.release()
@@ -348,7 +358,8 @@ class ClassReplacement:
     def create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the class for the copy unless it exists, and check that the switch will be possible.
 
-        If the server rejects or ignores part of the definition of a new copy, the copy and the checkpoint are deleted.
+        The copy is the new class that receives the objects. If the server rejects or ignores part of the definition of
+        a new copy, the copy and the checkpoint are deleted.
         """
         order = self.order
         inventory = yield from read_inventory(self._version)
@@ -447,7 +458,7 @@ class ClassReplacement:
         yield from shard_states.wait_until_ready(successor)
 
     def _keep_old_class(self, old: JsonObject) -> Flow[None]:
-        """Restore the shard and tenant statuses of an old class that is kept after its alias has moved to the copy.
+        """Restore the shard and tenant statuses of an old class that is kept after its alias has moved to a new class.
 
         If the old class has an alias mark (a word that a migration stored in its definition), its marks are removed.
         They stay if the class had read-only shards at the start of the migration.

@@ -167,7 +167,7 @@ def _vector_effects(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
 
 
 def _tenant_effects(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
-    """Yield the warnings for the copy of a multi-tenant class."""
+    """Yield the warnings that apply when the objects of a multi-tenant class are copied to a new class."""
     if inactive := list(tenants.values()).count("COLD"):
         yield (
             f"{count_text(inactive, 'inactive tenant')} will be active until the end, then inactive even if used "

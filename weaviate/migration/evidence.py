@@ -103,7 +103,7 @@ def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flo
 def changed_since_plan(order: CopyOrder, source: JsonObject) -> str:
     """Describe how the source's definition has changed since the plan was made. Return "" if it is unchanged.
 
-    New properties are ignored, because they are added to the copy too.
+    New properties are ignored, because they are added to the new class that receives the objects too.
     """
     changed = [each.text for each in mismatches(order.source_definition, source) if each.kind != "new property"]
     added = [f"{each.place} is new" for each in mismatches(source, order.source_definition) if each.kind == "unset"]
@@ -136,10 +136,12 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
 
 
 def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
-    """Return True if the successor `new` contains every object of the source `old`, with the converted values.
+    """Return True if the class `new`, which replaces `old`, has every object of `old`, with the converted values.
 
     `is_filled` is True if `new` is known to be the class that the migration filled. `_accepts_newer` decides whether a
     newer version of an object counts too.
+
+    The result is False if a tenant of `old` is inactive in either class, because its objects can't be compared.
     """
     order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
@@ -148,9 +150,11 @@ def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_f
 
 
 def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
-    """Return True if the refilled class contains every object of the copy.
+    """Return True if a recreated class contains every object of the temporary class from which it was refilled.
 
     `_accepts_newer` decides whether a newer version of an object counts too.
+
+    The result is False if a tenant of `copy` is inactive in either class, because its objects can't be compared.
     """
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
     accepts_newer = _accepts_newer(state, refilled, is_filled=False)
@@ -175,8 +179,8 @@ def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool)
 def is_late_copy(order: CopyOrder, inventory: Inventory) -> Flow[bool]:
     """Return True if the copy is a redundant leftover of a run that kept going after another run had finished.
 
-    The copy must have been created by a migration or by auto-schema, no alias may lead to it, and the refilled class
-    must contain all of its objects.
+    The copy is the temporary class from which a recreated class is refilled. It must have been created by a migration
+    or by auto-schema, no alias may lead to it, and the refilled class must contain all of its objects.
     """
     copy = inventory.classes.get(order.copy)
     refilled = inventory.classes.get(order.name)
@@ -207,8 +211,8 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
 def is_unmarked_copy(order: CopyOrder, inventory: Inventory, *, is_switched: bool) -> Flow[bool]:
     """Return True if the class with the copy's name is the copy that version 0.3.0 of this client created.
 
-    Later versions recognize their copy by a mark in its definition, but 0.3.0 stored no mark. The class must have the
-    planned properties and types.
+    The copy is the new class that receives the objects of a migration. Later versions recognize their copy by a mark in
+    its definition, but 0.3.0 stored no mark. The class must have the planned properties and types.
 
     While the source is still in use (`is_switched` is False), the objects are checked too. An object that the source
     lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than the objects

@@ -1,4 +1,6 @@
-"""The gate: every delete of a migration is in this file, behind the checks that allow it.
+"""The gate: every delete of a migration is in this file, together with the checks that must pass first.
+
+The successor is the class that has the migrated objects in the end.
 
 A failed check raises `MigrationError` or returns its reason, and nothing is deleted. A class with objects is deleted
 only after the same run has proved one of two things: that the successor is still the class that was filled, or that the
@@ -51,7 +53,8 @@ class Mirror(Protocol):
 class Gate:
     """Performs the deletes of one class's migration, each after the checks that make it safe.
 
-    The gate is *open* once `prove` has verified the copy. `accept` contains the risks that the user accepts.
+    The gate is *open* once `prove` has verified the copy, the new class that receives the objects. `accept` contains
+    the risks that the user accepts.
     """
 
     def __init__(self, keeper: CheckpointKeeper, version: tuple[int, ...], accept: frozenset[str]) -> None:
@@ -69,9 +72,9 @@ class Gate:
     def check_classes(self) -> Flow[JsonObject]:
         """Raise `MigrationError` unless the source and the copy are still as planned. Return the copy's definition.
 
-        The source must be in use and unchanged. The copy must have the planned settings, and the mark in its definition
-        that identifies this migration. If the objects move to a class with another name, no class may have a
-        cross-reference to the source.
+        The source must be in use and unchanged. The copy (the new class that receives the objects) must have the
+        planned settings, and the mark in its definition that identifies this migration. If the objects move to a class
+        with another name, no class may have a cross-reference to the source.
         """
         order = self._order
         inventory = yield from self._checked_inventory()
@@ -92,8 +95,8 @@ class Gate:
     def check_writers(self, mirror: Mirror) -> Flow[None]:
         """Raise `MigrationError` if a refill is planned, and other programs made writes that it could lose or undo.
 
-        A refill deletes the class, creates it again, and fills it from the copy. The check is skipped if the user
-        passed "writers" in `accept`.
+        A refill deletes the class, creates it again, and fills it from a temporary copy. The check is skipped if the
+        user passed "writers" in `accept`.
         """
         if not self._order.refills or "writers" in self._accept:
             return
@@ -127,7 +130,8 @@ class Gate:
     def is_still_open(self, mirror: Mirror) -> Flow[bool]:
         """Return True if the result of `prove` still holds: the copy is the same class, and the source is read-only.
 
-        The objects are not compared again. The status needs another check because a node loses it in a restart.
+        The copy is the new class that has received the source's objects. The objects are not compared again. The status
+        needs another check because a node loses it in a restart.
         """
         copy = yield from self.check_classes()
         if self._is_open and self.copy_identity:  # a multi-tenant class without objects has no identity
@@ -137,9 +141,9 @@ class Gate:
         return self._is_open
 
     def free_name(self) -> Flow[None]:
-        """Delete the source, or the alias that leads to it, so that the successor can take the name.
+        """Delete the source class, or the alias that leads to it, so that the class's replacement can take the name.
 
-        Raises `MigrationError` unless `prove` has verified the copy.
+        Raises `MigrationError` unless `prove` has verified the copy, the new class that has received the objects.
         """
         order = self._order
         if not self._is_open:
@@ -150,7 +154,10 @@ class Gate:
             yield from schema_calls.delete_alias(order.name)
 
     def delete_objects(self, copy: ObjectAccess, uuids: Iterable[str]) -> Flow[None]:
-        """Delete objects from the copy that were deleted from the source."""
+        """Delete objects from the copy that were deleted from the source.
+
+        The source is the class that is being replaced. The copy is the new class that receives its objects.
+        """
         yield from self.check_classes()
         for uuid in uuids:
             response = yield operations.objects_class_delete.build(
@@ -159,14 +166,17 @@ class Gate:
             expect(response, f"Delete object {uuid} of class {copy.name}", 204, 404)
 
     def delete_tenants(self, tenants: list[str]) -> Flow[None]:
-        """Delete tenants from the copy that were deleted from the source."""
+        """Delete tenants from the copy that were deleted from the source.
+
+        The source is the class that is being replaced. The copy is the new class that receives its objects.
+        """
         copy = yield from self.check_classes()
         name = copy["class"]
         response = yield operations.tenants_delete.build(name, body=tenants)
         expect(response, f"Remove tenants of class {name}", 200)
 
     def discard_copy(self) -> Flow[None]:
-        """Delete the copy of an abandoned migration.
+        """Delete the copy of an abandoned migration, which is the new class that was to receive the objects.
 
         A class with the copy's name is deleted only if its definition has the mark that identifies this migration.
         Raises `MigrationError` if the source is no longer in use, because the copy may then have the only data.
@@ -183,8 +193,8 @@ class Gate:
     def delete_stray(self, stray: JsonObject, rescued: dict[str, JsonObject]) -> Flow[None]:
         """Delete a class that another program created under the migrated name during the switch.
 
-        `rescued` contains the objects of that class that were saved in the copy. If the class has any other content by
-        now, it is not deleted.
+        `rescued` contains the objects of that class that were saved in the copy, the new class with the migrated
+        objects. If the class has any other content by now, it is not deleted.
         """
         inventory = yield from self._checked_inventory()
         self.own_copy(inventory)  # raises if the copy with the rescued objects is gone
@@ -243,7 +253,7 @@ class Gate:
         )
 
     def delete_refilled_copy(self) -> Flow[str | None]:
-        """Delete the copy after a refill, if that loses no data.
+        """Delete the copy, the temporary class from which a recreated class was refilled, if that loses no data.
 
         Returns None if the copy is gone, or else a message that explains why it is kept.
         """
@@ -283,7 +293,10 @@ class Gate:
         yield from schema_calls.delete_class(checkpoint_class(self._keeper.name))
 
     def delete_late_copy(self) -> Flow[None]:
-        """Delete the copy that this run created again after another run had finished the migration."""
+        """Delete the copy that this run created again after another run had finished the migration.
+
+        The copy is the temporary class from which a recreated class is refilled.
+        """
         inventory = yield from read_inventory(self._version)
         if has_checkpoint_class(self._keeper.name, inventory):
             return
@@ -291,7 +304,7 @@ class Gate:
             yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, inventory: Inventory) -> JsonObject:
-        """Return the definition of the copy.
+        """Return the definition of the copy, the new class that receives the objects of the migration.
 
         Raises `MigrationError` if the class is missing, or if its definition lacks the mark that shows that this
         migration created it.

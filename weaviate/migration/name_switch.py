@@ -1,4 +1,7 @@
-"""Give the name of a class to its successor, either as an alias of the copy or as a new class to refill.
+"""Give the name of a class to the class that replaces it.
+
+The objects are already in the copy, a new class with the wanted definition. The name becomes either an alias of the
+copy, or a recreated class that is then filled from the copy.
 
 The server can't do that atomically. While the name is free, any write lets auto-schema create a class with that name,
 and the server acknowledges the write. The objects of this stray class are moved to the copy, and the switch is retried.
@@ -68,9 +71,10 @@ class NameSwitch:
                 )
 
     def begin(self, copy: JsonObject) -> Flow[None]:
-        """Take the source out of use: move its alias, or free its name and try to give the name to the successor.
+        """Take the source class out of use: move its alias, or free its name and try to give it to the replacement.
 
-        The source must be read-only and equal to the copy. `copy` is the definition of the copy.
+        The source must be read-only and equal to the copy, the new class that has received the objects. `copy` is the
+        definition of the copy.
         """
         order = self._order
         if order.name == order.source or order.refills:
@@ -81,8 +85,8 @@ class NameSwitch:
     def finish(self) -> Flow[None]:
         """Retry until the name leads to the new class, then move all other aliases of the source to the new class.
 
-        If another program has created a class under the name in the meantime, its objects are written to the copy, and
-        that class is deleted.
+        If another program has created a class under the name in the meantime, its objects are written to the copy, the
+        class with the migrated objects. The other program's class is then deleted.
         """
         order = self._order
         rejection = None
@@ -106,7 +110,7 @@ class NameSwitch:
         )
 
     def _replace(self, free: Flow[None], copy: JsonObject) -> Flow[None]:
-        """Run the flow `free`, which frees the name, and concurrently try to create the successor under that name.
+        """Run the flow `free`, which frees the name, and concurrently try to create an alias or class with that name.
 
         If the creation waited for the response to the delete, a busy writer would always take the name first.
         """
@@ -158,7 +162,8 @@ class NameSwitch:
         """Save the objects of the class `stray` in the copy, then delete `stray`.
 
         `stray` is a class that another program created under the migrated name, usually by auto-schema, while the name
-        was free. `is_hidden` is True if an alias has the same name as `stray`.
+        was free. The copy is the new class with the migrated objects. `is_hidden` is True if an alias has the same name
+        as `stray`.
         """
         name = self._order.name
         if is_hidden:  # the name leads to the copy, so the stray class is read through a temporary alias
@@ -175,8 +180,8 @@ class NameSwitch:
     def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
         """Make the class `stray` read-only, and write its objects to the copy.
 
-        `stray` is a class that another program created under the migrated name while the name was free. Returns the
-        definition of the copy, and the objects of `stray` by uuid.
+        `stray` is a class that another program created under the migrated name while the name was free. The copy is the
+        new class with the migrated objects. Returns the definition of the copy, and the objects of `stray` by uuid.
         """
         order = self._order
         vectors = vectors_by_name(stray).keys()
@@ -230,7 +235,8 @@ class NameSwitch:
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
         """Convert objects of the class `stray` and write them to the copy. Return the reason for each uuid that failed.
 
-        `stray` is a class that another program created under the migrated name while the name was free.
+        `stray` is a class that another program created under the migrated name while the name was free. The copy is the
+        new class with the migrated objects.
         """
         order = self._order
         target = ObjectAccess(copy, None)

@@ -93,7 +93,7 @@ def apply_schema(
 
 
 class _Execution:
-    """One run of a plan."""
+    """Carries out a migration plan once, and holds the state of that run."""
 
     def __init__(
         self,
@@ -252,7 +252,11 @@ class _Execution:
         return None
 
     def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:
-        """Create the classes that don't exist yet. With `switch=False`, create only those that a copy refers to."""
+        """Create the classes that don't exist yet.
+
+        With `switch=False`, create a class only if a copy has a cross-reference to it. A copy is the new class that
+        receives the objects of a class that is being replaced.
+        """
         needed = referred_classes(*(plan.order.definition for plan in plans if plan.order))
         for plan in plans:
             is_new = plan.order is None and plan.stored_as not in self._inventory.classes

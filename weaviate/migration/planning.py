@@ -209,7 +209,8 @@ class _Planner:
     ) -> Flow[ClassPlan]:
         """Add the `CopyOrder` to a plan, choosing between an alias and a refill, and check the caller's permissions.
 
-        `earlier` is the name of the copy that an interrupted run made for the same request, if any.
+        `earlier` is the name of the class that an interrupted run of the same request created to receive the objects,
+        if any.
         """
         order = self._order(wanted, difference)
         permissions = yield from read_permissions(self._inventory.version)
@@ -327,7 +328,8 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, inventor
 def _can_continue(old: CopyOrder, new: CopyOrder, inventory: Inventory) -> bool:
     """Return True if the copy of the interrupted order `old` can be reused for the order `new`.
 
-    Both orders must be for the same request, and any difference between their definitions must be possible in place.
+    The copy is the new class that receives the objects. Both orders must be for the same request, and any difference
+    between their definitions must be possible in place.
     """
     difference = compare_class(WantedClass(new.definition, {}), old.definition, inventory.version)
     is_same_request = (old.request, old.name, old.refills) == (new.request, new.name, new.refills)
@@ -411,7 +413,8 @@ class RoleAccess:
     def reason_to_keep(self, source: str, successor: str, *, has_alias: bool) -> str | None:
         """Return the reason why the class must keep the name `source`, or None if its objects can move to `successor`.
 
-        A move to the class `successor` is unsafe in each of these cases:
+        `successor` is the name of the new class that would replace `source`. A move to that class is unsafe in each of
+        these cases:
 
         * A role would lose access.
         * The caller lacks the permission to read all classes and aliases, some of which could lead to `source`.
@@ -428,7 +431,10 @@ class RoleAccess:
         return None
 
     def locked_out(self, source: str, successor: str) -> str | None:
-        """Return the name of a role that has a permission for `source` but not for `successor`, or None."""
+        """Return the name of a role that has a permission for `source` but not for `successor`, or None.
+
+        `successor` is the name of the new class that would replace the class `source`.
+        """
         for role, permissions in self.roles.items():
             actions = {item["action"] for item in permissions if "aliases" not in item}
             if any(

@@ -62,7 +62,7 @@ def compressions(definition: JsonObject) -> set[tuple[str, str]]:
 
 
 def read_compressed(source: JsonObject, planned: JsonObject) -> Flow[list[str]]:
-    """Return the tenants of the source that have a trained compression (PQ or SQ) which the successor must get too.
+    """Return the tenants of the source that have a trained compression (PQ or SQ) which its replacement needs too.
 
     "" stands for a class without tenants. If the status of the replicas can't be read, all active tenants are returned.
     """

@@ -40,7 +40,7 @@ _GRAPHQL_ONLY = frozenset(
 class AdditionalFields:
     """The `_additional` fields that a query selects for one class.
 
-    With aliases, a query can select `_additional` several times. `selections` has one item for each of these.
+    With aliases, a query can select `_additional` several times. `selections` has one item for each occurrence.
     """
 
     def __init__(self, selections: Sequence[Selection], class_name: str, *, is_reference: bool) -> None:

@@ -121,7 +121,7 @@ class GeoFilter(Workaround):
 def _areas(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
     """Return (condition, is_negated) for each geo condition on the request's own class.
 
-    Geo conditions behind a cross-reference need no workaround.
+    Geo conditions on the properties of a referenced class need no workaround.
     """
     signed = signed_conditions(request.where)
     areas = [(each, is_negated) for each, is_negated in signed if each.get("operator") == "WithinGeoRange"]

@@ -204,7 +204,8 @@ class _Unindexed:
     def _wanted(self, data_type: str | None) -> StageFlow[JsonObject | _Share | None]:
         """Decide which of the objects that the null index lacks should match the user's filter.
 
-        Return a filter for those objects, a `_Share` for all or none of them, or None if the index lacks no object.
+        Return a filter for the objects that should match. Return a `_Share` instead if all or none of the unindexed
+        objects should match. Return None if the index lacks no object.
         """
         server = self._server
         among = self._request.among
@@ -233,8 +234,8 @@ class _Unindexed:
     def _wanted_values(self, data_type: str, number: int) -> StageFlow[JsonObject | _Share]:
         """Decide which of the objects that the null index lacks should match, for a property that is not a text.
 
-        `number` is the count of those objects, which are too many to list. Return a filter for the objects that should
-        match, or a `_Share` for all or none of them.
+        `number` is the count of the unindexed objects, which are too many to list. Return a filter for the objects that
+        should match, or a `_Share` if all or none of the unindexed objects should match.
 
         The index of the values shows which objects have a value, but the server must read that whole index.
         """
@@ -256,8 +257,8 @@ class _Unindexed:
     def _wanted_texts(self, number: int) -> StageFlow[JsonObject | _Share]:
         """Decide which of the objects that the null index lacks should match, for a text property.
 
-        `number` is the count of those objects, which are too many to list. Return a filter for the objects that should
-        match, or a `_Share` for all or none of them.
+        `number` is the count of the unindexed objects, which are too many to list. Return a filter for the objects that
+        should match, or a `_Share` if all or none of the unindexed objects should match.
 
         No index has the texts without words, so the server must read the objects themselves.
         """

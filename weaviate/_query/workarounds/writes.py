@@ -1,6 +1,8 @@
 """Workarounds and warnings that apply only to deletes and updates.
 
-They keep a write from changing objects that match only because an index is wrong.
+`SparedUuids`, `StaleNullState` and `UnindexedLength` keep a write from changing objects that match only because an
+index is wrong. `OldWords` and `OtherTexts` only warn: about matches by words that an update has removed, and about
+texts that match because the server compares words and not whole texts.
 """
 
 from __future__ import annotations
@@ -181,7 +183,7 @@ class UnindexedLength(Workaround):
     def _satisfying_uuids(
         self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool
     ) -> StageFlow[list[str] | None]:
-        """Read the objects that the length index lacks, and return the uuids of those that satisfy `clause`.
+        """Read the objects that the length index lacks, and return the uuids of the objects that satisfy `clause`.
 
         `unindexed` is the filter for those objects. With `is_negated`, return the uuids of the objects that don't
         satisfy `clause`.

@@ -253,7 +253,11 @@ class ModelCheck:
             return []
 
     def _nested(self, kind: Any, item: DeclaredField) -> tuple[DeclaredModel, Any] | None:
-        """Return the model and the typed nested class for a field that holds a nested object, or else None."""
+        """Return the model and the typed nested class for a field that holds a nested object.
+
+        `kind` is the typed class that has the field's property. Return None if the field holds no nested object. Also
+        return None if the nested model customizes its serialization, because the keys that it writes are then unknown.
+        """
         found = find_property(kind, item.name) or find_property(kind, item.written_as or "")
         inner, nested = item.inner and self._classes.model(item.inner), getattr(found, "kind", None)
         return (inner, nested) if inner and nested and not inner.has_own_output else None

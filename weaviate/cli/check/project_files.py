@@ -205,7 +205,7 @@ def bound_by(node: ast.AST) -> str | None:
 
 
 def _names_in(root: ast.AST) -> tuple[set[str], set[str]]:
-    """Return the names that a statement or an expression uses, and those that it binds."""
+    """Return the names that a statement or an expression uses, and the names that it binds."""
     nodes = [*own_nodes(root)]
     return {*filter(None, map(name_of, nodes))}, {*filter(None, map(bound_by, nodes))}
 

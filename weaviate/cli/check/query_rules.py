@@ -49,7 +49,8 @@ def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject], defin
     """Yield error messages for unknown properties in prompts, and in queries whose class name is computed.
 
     With a computed class name, a property is unknown if no class that matches the name has it. `defined` has the
-    properties that the program defines itself. These are not reported, because the program may create such a class.
+    properties that the program defines itself. The properties in `defined` are not reported, because the program may
+    create such a class.
     """
     for query in class_fields(document):
         name = query.name.value

@@ -1,4 +1,4 @@
-"""References between objects."""
+"""`client.data_object.reference`: add, replace and delete cross-references between objects."""
 
 from typing import TYPE_CHECKING
 

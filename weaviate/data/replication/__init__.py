@@ -1,4 +1,4 @@
-"""Consistency levels of classes with replicas."""
+"""`ConsistencyLevel`: how many replicas must respond to a read or a write of a replicated class."""
 
 from typing import TYPE_CHECKING
 

@@ -1,1 +1,1 @@
-"""GraphQL queries of local mode."""
+"""Parse and answer GraphQL queries in local mode, where no server runs."""

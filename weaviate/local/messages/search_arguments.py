@@ -110,7 +110,7 @@ SEARCHES: Mapping[str, Callable[[JsonObject, Collection], JsonObject]] = {
 
 
 def _thresholds(message: JsonObject) -> JsonObject:
-    """Return the `certainty` and `distance` thresholds of a vector search message, as a dict."""
+    """Return a dict with the `certainty` and `distance` of a vector search message. It always has both keys."""
     return {"certainty": message["certainty"], "distance": message["distance"]}
 
 

@@ -59,7 +59,11 @@ def validate(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def list_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """Handle GET /objects: return a page of the objects of one class, or of all classes."""
+    """Handle GET /objects: return a page of the objects of one class, or of all classes.
+
+    Without a class, only the classes that have the request's tenant are listed. If the request names no tenant, only
+    the classes without multi-tenancy are listed.
+    """
     include = _included(request)
     offset, limit = request.integer("offset") or 0, request.integer("limit")
     if limit is None:

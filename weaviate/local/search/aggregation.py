@@ -188,7 +188,7 @@ class ObjectMetrics:
 
 @dataclass(frozen=True, slots=True)
 class Statistics:
-    """The statistics of the values of one property."""
+    """Computes the metrics of an `Aggregate` query, such as the mean, from the values of one property."""
 
     definition: Mapping[str, Any]
     values: Sequence[Any]

@@ -33,7 +33,7 @@ ROUNDING = 1e-6
 
 @dataclass(frozen=True, slots=True)
 class Near:
-    """A near* argument of a query."""
+    """The vector search argument of a query, such as `nearVector` or `nearText`, with its threshold and targets."""
 
     kind: str
     argument: Mapping[str, Any]
@@ -90,7 +90,10 @@ def _weights_of(names: Sequence[str], combined: Mapping[str, Any]) -> list[float
 
 
 def _depth(value: Any) -> int:
-    """Return 1 for a vector, 2 for a list of vectors, and 3 for a list of multi-vectors."""
+    """Return 1 for a vector, 2 for a list of vectors, and 3 for a list of multi-vectors.
+
+    Only the first item at each level is inspected.
+    """
     return 1 + (_depth(value[0]) if value else 0) if is_list(value) else 0
 
 

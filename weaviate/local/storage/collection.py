@@ -1,4 +1,4 @@
-"""A class: its definition, its tenants and their objects."""
+"""The storage of one class in local mode: its definition, its tenants and their objects."""
 
 from __future__ import annotations
 
