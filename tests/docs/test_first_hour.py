@@ -97,7 +97,7 @@ def test_the_advice_for_a_file_leads_to_typed_classes(tmp_path, monkeypatch, cap
 def test_the_site_is_built_with_the_versions_that_the_tests_use():
     pins = {
         name: {line for line in (ROOT / f"scripts/requirements/{name}.txt").read_text().splitlines() if "==" in line}
-        for name in ("docs", "dev")
+        for name in ("docs", "dev", "runtime")
     }
 
-    assert pins["docs"] < pins["dev"]
+    assert pins["runtime"] < pins["docs"] < pins["runtime"] | pins["dev"]

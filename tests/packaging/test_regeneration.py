@@ -89,6 +89,8 @@ def test_type_checkers_know_what_a_package_has_gained(tmp_path):
         assert main(["classes", "--url", server.url, "--api", "my_api", "--out", str(tmp_path / "newer.py")]) == 0
     (tmp_path / "program.py").write_text(TYPED)
     lines = [f"client.query.get({subject}).{clause}" for subject in ("Article", '"Article"') for clause in GAINED]
+    # Only with --strict does a typed class check this list, because it may also have GraphQL text.
+    lines.remove('client.query.get(Article).with_additional(["id", "<<chanse~chance>>"])')
     lines += GAINED_IN_RESULTS + GAINED_IN_REST
     for name, part in ("right", r"\2"), ("wrong", r"\1"):
         (tmp_path / f"{name}.py").write_text(START + re.sub("<<(.*?)~(.*?)>>", part, "\n".join(lines)))

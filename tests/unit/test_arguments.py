@@ -218,7 +218,7 @@ def test_whatever_is_given_an_address_has_its_four_parts_or_is_refused(class_nam
     except ValueError:
         return
 
-    name = class_name[0].upper() + class_name[1:]
+    name = class_name[0].capitalize() + class_name[1:]  # as in v3, "ß" becomes "Ss"
     assert source.split("/") == ["weaviate:", "", "localhost", name, ID, property_name]
 
 

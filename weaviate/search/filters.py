@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.uuids import in_both_cases
 from weaviate.exceptions import QueryTypeError, QueryValueError
-from weaviate.search.fields import translated
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -79,6 +78,8 @@ def deletion_message(name: str, tenant: str | None, level: str | None, where: Js
 
     `level` is the consistency level. The message asks the server to list each matching object in its reply.
     """
+    from weaviate.search.fields import translated  # imports of objects load this module, and need no graphql-core
+
     return {
         "collection": name,
         "filters": translated("where", where, filter_message),
