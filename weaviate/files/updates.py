@@ -235,7 +235,10 @@ class _Lane:
 
 @dataclass(frozen=True, slots=True)
 class _Failure:
-    """The reason why a change failed. `stored` is None if the server may have applied the change anyway."""
+    """The reason why a change failed, and the number of attempts.
+
+    `stored` is False if the server did not apply the change, and None if it may have applied it. It is never True.
+    """
 
     error: Exception
     attempts: int

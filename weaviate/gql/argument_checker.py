@@ -429,7 +429,11 @@ class ArgumentChecker:
 
 @cache
 def default_checker(validation: str = "static") -> ArgumentChecker:
-    """Return the checker for the built-in tables."""
+    """Return a cached checker of query arguments, which uses the GraphQL types that come with this package.
+
+    `validation` is the option of `Config`. It decides whether an unknown key is dropped with a warning ("static"),
+    raises an error ("schema") or is passed on ("off").
+    """
     return ArgumentChecker(weaviate_graphql.tables, validation=validation)
 
 

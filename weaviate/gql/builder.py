@@ -119,8 +119,9 @@ class QueryBuilder(ABC, Generic[Answer]):
     def _fitted(self) -> Flow[Self]:
         """Return the query to send. This base method returns the query unchanged.
 
-        A subclass returns a copy if the query searches a multi-vector with an array of shape (1, n). The copy sends
-        that array as a multi-vector with one row, instead of as a plain vector.
+        A subclass returns a changed copy where needed. For example, a query that searches a multi-vector with an array
+        of shape (1, n) sends that array as a multi-vector with one row. A typed Get query adds the uuids that its
+        result objects need, and a typed Aggregate query adds `meta.count`.
         """
         yield from ()
         return self

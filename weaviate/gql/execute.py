@@ -130,7 +130,7 @@ class QueryDocument:
     document: DocumentNode
 
     def ast(self) -> DocumentNode:
-        """Return the document."""
+        """Return the graphql-core document (the syntax tree of the query) as it was given."""
         return self.document
 
     def build(self) -> str:

@@ -125,9 +125,11 @@ class ModuleCalls:
     def _inputs(self, names: list[str], plain: Collection[str]) -> Flow[tuple[JsonObject, list[str]]]:
         """Return a request for the properties `names` that a module reads, and a list of the names that are unknown.
 
-        If the message does not request such a property, the server adds it to the reply as a plain value. For nested
-        objects and cross-references that fails, after the model has been called. Requesting them explicitly avoids the
-        failure. See `extractPropertiesForModules` in
+        `plain` has the names of the properties that are neither cross-references nor blobs. It includes nested objects.
+
+        If the message does not request a property that a module reads, the server adds it to the reply as a simple
+        value. For nested objects and cross-references that fails, after the model has been called. Requesting them
+        explicitly avoids the failure. See `extractPropertiesForModules` in
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/parse_search_request.go
         """
         references = {item["referenceProperty"]: item for item in self._selected.get("refProperties", ())}

@@ -385,7 +385,8 @@ class GetTranslation:
     def _find_uuids(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
         """Run the search without `autocut`, `groupBy`, `boost` and `rerank`, and return only the uuids.
 
-        `changes` overrides fields of the message.
+        The search is sent with each of `limits` in turn, until it returns fewer results than the limit. `changes`
+        overrides fields of the message.
         """
         message = {**self._scope, **self._search, **changes, "properties": {}, "metadata": {"uuid": True}}
         reply = yield from self._send(limits, message)
