@@ -59,6 +59,23 @@ async def change(patch: Patch, other: "Optional[models.Patch]", body: Body):
     client.data_object.create(class_name=Ticket, data_object=body)  # ! no property 'assignee'
     client.data_object.update(patch.model_dump(exclude_unset=True), Ticket, uuid)  # ! no property 'assignee'
     client.data_object.create(Ticket(**patch.model_dump()))  # ! no property 'assignee'
+## a dump from which another key is removed
+def store(patch: Patch):
+    values = patch.model_dump()
+    values.pop("subject")
+    client.data_object.create(Ticket(**values))  # ! no property 'assignee'
+## a computed field
+class New(BaseModel):
+    @pydantic.computed_field
+    @property
+    def assignee(self) -> str: ...
+client.data_object.create(New(), Ticket)  # ! is written, but Ticket has no property 'assignee'
+client.batch.import_objects([New()], Ticket)  # ! no property 'assignee'
+client.data_object.update(New().model_dump(), Ticket, uuid)  # ! no property 'assignee'
+## a prompt for the provider of a newer server
+newer = weaviate.Client("http://localhost:8080", api=my_api)
+newer.query.get(Ticket).with_generate("Greet {owner}", provider="acme", model="m").do()
+newer.query.get(Ticket).with_generate("Greet {assignee}", provider="acme", model="m").do()  # ! no property assignee
 ## batches, imports and updates
 def load() -> list[Patch]: ...
 def store(patches: list[Patch], lines):
@@ -186,6 +203,36 @@ class Own(BaseModel):
 client.data_object.create(New(), Ticket)
 client.data_object.create(Own(), Ticket)
 client.data_object.create(Ticket(**Patch().model_dump(exclude={"assignee"})))
+## keys that are removed from a dump
+def rename(patch: Patch):
+    values = patch.model_dump()
+    values["owner"] = values.pop("assignee")
+    client.data_object.create(Ticket(**values))
+def delete(patch: Patch):
+    values = patch.model_dump()
+    del values["assignee"]
+    client.data_object.update(values, Ticket, uuid)
+def clean(patch: Patch, names):
+    values = patch.model_dump()
+    for name in names:
+        values.pop(name, None)
+    client.data_object.create(values, Ticket)
+rename(Patch(assignee="bob")), delete(Patch(assignee="bob")), clean(Patch(assignee="bob"), ["assignee"])
+## computed fields that are properties, or are not written
+class New(BaseModel):
+    @pydantic.computed_field(alias="owner")
+    def person(self) -> str:
+        return "ann"
+class Hit(BaseModel):
+    id: str
+    subject: str
+    @pydantic.computed_field
+    def link(self) -> str:
+        return "/"
+[hit] = client.query.get(Ticket).into(Hit).do()
+client.data_object.update(Hit(id=uuid, subject="Toner"), Ticket, uuid)
+client.batch.update_objects(Ticket, [Hit(id=uuid, subject="Paper")])
+client.data_object.create(New(), Ticket)
 ## fields of results that the program or another class fills
 @dataclasses.dataclass
 class Hit:

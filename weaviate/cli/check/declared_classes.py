@@ -45,6 +45,8 @@ class DeclaredField:
     default: ast.expr | None
     inner: Scope | None
     """The class of the field's value or of its items, if the project defines that class."""
+    is_computed: bool = False
+    """True for a method with pydantic's decorator `computed_field`."""
 
 
 @dataclass
@@ -143,6 +145,8 @@ class DeclaredClasses:
         for statement in node.body:
             if isinstance(statement, (ast.FunctionDef, ast.AsyncFunctionDef)):
                 model.hooks |= {statement.name, *map(last_name, statement.decorator_list)}
+                if computed := _computed_field(scope, statement):
+                    model.fields[computed.name] = computed
             elif has_fields and isinstance(statement, ast.AnnAssign) and (found := self._field(scope, statement)):
                 model.fields[found.name] = found
         if model.uses_camel_case:
@@ -187,12 +191,26 @@ class DeclaredClasses:
         inner = self._types.annotated(around, hint)
         return DeclaredField(
             name,
-            scope.source.place(statement.lineno).removeprefix(f"{Path.cwd()}{os.sep}"),
+            _place_of(scope, statement),
             _text(options.get("validation_alias") or options.get("alias"), name) if is_read else None,
             _text(options.get("serialization_alias") or options.get("alias"), name) if is_written else None,
             default,
             inner.scope if isinstance(inner, (Defined, Many)) else None,
         )
+
+
+def _computed_field(scope: Scope, method: ast.FunctionDef | ast.AsyncFunctionDef) -> DeclaredField | None:
+    """Return the field that a method with `@computed_field` adds to a model's output, or None for another method."""
+    decorator = next((each for each in method.decorator_list if last_name(each) == "computed_field"), None)
+    if decorator is None:
+        return None
+    options = {keyword.arg: keyword.value for keyword in decorator.keywords} if isinstance(decorator, ast.Call) else {}
+    written_as = None if options.keys() & {None, "exclude_if"} else _text(options.get("alias"), method.name)
+    return DeclaredField(method.name, _place_of(scope, method), None, written_as, None, None, is_computed=True)
+
+
+def _place_of(scope: Scope, statement: ast.stmt) -> str:
+    return scope.source.place(statement.lineno).removeprefix(f"{Path.cwd()}{os.sep}")
 
 
 def _name_of(scope: Scope) -> str:

@@ -42,9 +42,13 @@ class Many:
 
 @dataclass(frozen=True)
 class Dump:
-    """The inferred type of the dict that `model_dump` returns for an instance of the class `scope`."""
+    """The inferred type of the dict that `model_dump` returns for an instance of the class `scope`.
+
+    `removed` has the keys that the program removes from the dict.
+    """
 
     scope: Scope
+    removed: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -191,7 +195,8 @@ class DeclaredTypes:
         if (scope, name) not in self._names:
             self._names[scope, name] = _PENDING
             values = [self._bound(scope, node) for node in self._bindings(scope).get(name, ())]
-            self._names[scope, name] = _agreed([value for value in values if value is not _PENDING])
+            found = _agreed([value for value in values if value is not _PENDING])
+            self._names[scope, name] = _after_removals(found, scope, name) if isinstance(found, Dump) else found
         return self._names[scope, name]
 
     def _bound(self, scope: Scope, node: ast.AST) -> object:
@@ -232,6 +237,28 @@ def _bindings(scope: Scope) -> dict[str, list[ast.AST]]:
         if name := bound_by(node):
             found[name].append(node)
     return found
+
+
+def _after_removals(dump: Dump, scope: Scope, name: str) -> Dump | None:
+    """Return the type of the variable `name` without the keys that `pop` and `del` remove from it in `scope`.
+
+    Return None if a removed key is computed, or if an inner function changes the dict.
+    """
+    if name in scope.changed_inside:
+        return None
+    removed = set(dump.removed)
+    for node in (node for statement in scope.changes.get(name, ()) for node in own_nodes(statement)):
+        match node:
+            case (
+                ast.Call(func=ast.Attribute(value=ast.Name(id=changed), attr="pop"), args=[key, *_])
+                | ast.Subscript(value=ast.Name(id=changed), slice=key, ctx=ast.Del())
+            ) if changed == name:
+                if not isinstance(key, ast.Constant):
+                    return None
+                removed.add(str(key.value))
+            case _:
+                pass
+    return Dump(dump.scope, frozenset(removed))
 
 
 def _receiver(method: Scope, parameter: ast.AST) -> Defined | None:

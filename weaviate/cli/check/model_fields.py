@@ -206,7 +206,7 @@ class ModelCheck:
         for given in (self._types.of(scope, keyword.value) for keyword in call.keywords if keyword.arg is None):
             if not isinstance(given, Dump) or (model := self._classes.model(given.scope)) is None:
                 continue
-            for item in _dumped(model):
+            for item in _dumped(model, given):
                 try:
                     kind(**{item.name: None})
                 except TypeError as error:
@@ -227,8 +227,11 @@ class ModelCheck:
         model = self._classes.model(given.scope)
         if model is None or model.has_own_output or (isinstance(given, Defined) and not given.is_instance):
             return
+        if last_name(call) in {"update", "update_objects"} and not isinstance(given, Dump):
+            # An update writes only the fields that were set, which a computed field never is.
+            model = replace(model, fields={name: item for name, item in model.fields.items() if not item.is_computed})
         if isinstance(given, Dump):
-            row: JsonObject = {item.name: [] for item in _dumped(model)}
+            row: JsonObject = {item.name: [] for item in _dumped(model, given)}
         elif not model.is_pydantic:
             row = self._values(model, kind)
         elif isinstance(given, Many):
@@ -394,7 +397,10 @@ def _written_keys(node: ast.Dict) -> JsonObject:
     return row
 
 
-def _dumped(model: DeclaredModel) -> list[DeclaredField]:
-    """Return the fields that a pydantic model's `model_dump` outputs under their own names, with or without aliases."""
+def _dumped(model: DeclaredModel, dump: Dump) -> list[DeclaredField]:
+    """Return the fields that a pydantic model's `model_dump` outputs under their own names, with or without aliases.
+
+    Fields that the program removes from `dump` are left out.
+    """
     fields = model.fields.values() if model.is_pydantic and not model.has_own_output else ()
-    return [item for item in fields if item.written_as == item.name]
+    return [item for item in fields if item.written_as == item.name and item.name not in dump.removed]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 from graphql import GraphQLError
 
 from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import omit
 from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
@@ -226,6 +227,11 @@ class Replay:
                 break
             if self._call(method, step, may_conflict=is_complete and len(states) > index) is not None:
                 states.append((step, builder))
+            elif step.name == "with_generate" and "provider" in step.keywords:
+                # The provider may be one of a newer server. The prompts can be checked without it.
+                prompts = replace(step, keywords=omit(step.keywords, "provider", "model", "options"))
+                if self._call(method, prompts, may_conflict=False) is not None:
+                    states.append((step, builder))
         self.builder = builder
         filters = [step for step in steps if step.name == "with_where" and step.args]
         keeping = [later for earlier, later in pairwise(filters) if _has_operand(later.args[0], earlier.args[0])]
