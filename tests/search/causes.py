@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tests.search.calls import Count, Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
+from tests.search.hybrid_calls import HybridWalk
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
@@ -73,6 +74,12 @@ class Circumstances:
 
     def has_area(self) -> bool:
         return bool(self.names("WithinGeoRange"))
+
+    def searches_reloaded_graph_with_deletions(self) -> bool:
+        """Return True for a hybrid search that reads an hnsw index, which was loaded again after deletions."""
+        uses_vectors = isinstance(self.call, HybridWalk) and self.call.search["alpha"] > 0
+        is_graph = self.contents.definition.get("vectorIndexType") == "hnsw"
+        return uses_vectors and is_graph and {"old versions", "reloaded"} <= self.facts
 
     def is_sorted_by_index(self) -> bool:
         """Return True for a sort by one number or date."""
@@ -183,6 +190,13 @@ KNOWN_FAULTS = [
         "a geo filter after a shard was loaded again",
         "GEO_AFTER_LOAD: the index loses objects",
         lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.has_area(),
+    ),
+    KnownFault(
+        "a vector search after deletions and a restart",
+        "hnsw can lose the way to objects that exist. A plain nearVector lacks the same ones, on 1.39 and 1.40",
+        lambda given, _: given.searches_reloaded_graph_with_deletions(),
+        symptom="lacks objects",
+        is_noted_locally=False,
     ),
     KnownFault(
         "a geo filter after deletions",
