@@ -8,6 +8,7 @@ import subprocess
 import sys
 from typing import TYPE_CHECKING
 
+import httpx
 import pytest
 
 import weaviate
@@ -30,6 +31,14 @@ def test_a_client_can_use_it() -> None:
         assert found == {"data": {"Get": {"Article": [{"title": "One"}]}}}
         assert client.get_meta()["hostname"] == served.url
         assert served.where == "in memory"
+
+
+def test_browsers_may_use_the_names_of_allow_host() -> None:
+    def status_for(name: str) -> int:
+        return httpx.get(f"{served.url}/v1/meta", headers={"Host": name, "Origin": f"http://{name}"}).status_code
+
+    with serving("--allow-host", "dev.example") as served:
+        assert (status_for("dev.example"), status_for("site.example")) == (200, 403)
 
 
 def test_weaviate_client_4_is_told_that_there_is_no_grpc() -> None:

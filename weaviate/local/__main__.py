@@ -37,6 +37,7 @@ def _serve(given: argparse.Namespace) -> None:
         host=given.host,
         port=given.port,
         grpc_port=given.grpc_port,
+        allowed_hosts=given.allow_host,
         env=os.environ,
     ) as server:
         if given.grpc_port is not None and server.grpc_port is None:
@@ -63,6 +64,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
     parser.add_argument("--grpc-port", type=int, help="usually 50051, default: no gRPC; 0 picks a free port")
     parser.add_argument("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
+    parser.add_argument(
+        "--allow-host",
+        metavar="NAME",
+        action="append",
+        default=[],
+        help="a name under which browsers may use the server, besides localhost; can be repeated",
+    )
     parser.add_argument("--path", help="file for the data, default: memory")
     parser.add_argument(
         "--production-schema",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import os
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, replace
@@ -13,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 import orjson
 
 from weaviate.connect.transport import Response
+from weaviate.local.allowed_hosts import AllowedHosts
 from weaviate.local.grpc_server import GrpcServer
 from weaviate.local.http_server import HttpServer
 from weaviate.local.modules import echo_generator, word_reranker
@@ -21,7 +23,7 @@ from weaviate.local.server_settings import Settings
 from weaviate.local.vectorizer import StandInVectorizer
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Mapping
+    from collections.abc import Callable, Generator, Iterable, Mapping
 
     from weaviate.connect.transport import Request
 
@@ -72,6 +74,7 @@ def serve(
     host: str = "127.0.0.1",
     port: int = 0,
     grpc_port: int | None = 0,
+    allowed_hosts: Iterable[str] = (),
     env: Mapping[str, str] | None = None,
 ) -> Generator[RunningServer]:
     """Run a local server in threads of this process, until the `with` block ends.
@@ -83,6 +86,7 @@ def serve(
     `production_schema`: accept classes with replication, a dynamic index, or any module.
     `port`: the HTTP port. 0 picks a free port.
     `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free port if grpcio is installed. None turns gRPC off.
+    `allowed_hosts`: names under which browsers may use a server on loopback, besides `localhost` and IP addresses.
     `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
 
     >>> import weaviate
@@ -91,8 +95,12 @@ def serve(
     ...     client.is_ready()
     True
     """
+    hosts = AllowedHosts(allowed_hosts)
     with ExitStack() as running:
         http = running.enter_context(HttpServer(host, port))
+        if ipaddress.ip_address(http.server_address[0]).is_loopback:
+            limit_body = http.admit
+            http.admit = lambda head: hosts.refusal(head) or limit_body(head)
         settings = replace(Settings.from_environment(env or {}, http.url), production_schema=production_schema)
         if vectorizer is None and (grpc_port is not None or production_schema):
             vectorizer = StandInVectorizer()
