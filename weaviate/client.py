@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 from weaviate._core import weaviate_client_versions
 from weaviate._core.arguments import check_type, type_name
 from weaviate._core.pickles import State, former_names, upgrade_pickles
+from weaviate.auth import AuthApiKey
 from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
@@ -129,7 +130,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         )
         address = server.address()
         self._shown = f"path={path!r}" if path is not None else IN_MEMORY if url == IN_MEMORY else str(address)
-        auth = ClientAuth.check(additional_headers, auth_client_secret, address)
+        auth = ClientAuth.check(additional_headers, server.credentials(auth_client_secret), address)
         self._open(server, auth, timeouts, period)
         self._connection.tracing = self._config.tracing
         self._connection.trace_queries = self._config.trace_queries
@@ -475,6 +476,14 @@ class ServerArguments:
         if address.prefix.endswith("/v1"):
             raise ValueError(f"url must not end in /v1, which is added to it: use {str(address)[:-3]!r}")
         return address
+
+    def credentials(self, given: AuthCredentials | None) -> AuthCredentials | None:
+        """Return the key of a private embedded server, or else the credentials that the user has given."""
+        if self.database is None or self.database.api_key is None:
+            return given
+        if given is not None:
+            raise ValueError("EmbeddedOptions(private=True) makes its own API key: omit auth_client_secret or private")
+        return AuthApiKey(self.database.api_key)
 
     def open_transport(self, config: Config) -> Transport:
         """Return the transport to the server."""

@@ -5,10 +5,12 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING
 
+import httpx
 import pytest
 
 import weaviate
 from tests import servers
+from weaviate.embedded.database import free_ports
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -68,3 +70,38 @@ def test_data_opens_with_any_port(tmp_path: Path, version: str) -> None:
 
     with weaviate.Client(embedded_options=options) as client:
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
+
+
+@pytest.mark.parametrize("version", servers.VERSIONS)
+def test_web_pages_and_the_cluster_port_get_no_data(tmp_path: Path, version: str) -> None:
+    release = servers.newest_release(version)
+    if release is None:
+        pytest.skip(f"server {version}: no binary")
+    gossip, data = map(str, free_ports(2))
+    ports = {"CLUSTER_GOSSIP_BIND_PORT": gossip, "CLUSTER_ADVERTISE_PORT": gossip, "CLUSTER_DATA_BIND_PORT": data}
+
+    with weaviate.Client(embedded_options=servers.options(release, tmp_path, ports)) as client:
+        client.data_object.create({"title": "Tides"}, "Article")
+        for_page = httpx.get(f"{client._connection.url}/v1/objects", headers={"Origin": "http://localhost"})
+
+        assert for_page.headers.get("Access-Control-Allow-Origin") not in {"*", "http://localhost"}
+        assert httpx.get(f"http://127.0.0.1:{data}/nodes/status").status_code == 401
+        assert client.backup.create("first", "filesystem", wait_for_completion=True)["status"] == "SUCCESS"
+
+
+@pytest.mark.parametrize("version", servers.VERSIONS)
+def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: str) -> None:
+    release = servers.newest_release(version)
+    if release is None:
+        pytest.skip(f"server {version}: no binary")
+    options = servers.options(release, tmp_path)
+    options.private = True
+
+    with weaviate.Client(embedded_options=options) as client:
+        client.batch.import_objects([{"title": "Tides"}], "Article")
+        database = client._connection.embedded_db
+        database.stop()  # the next request starts it again
+
+        assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
+        assert httpx.get(f"{database.url}/v1/objects").status_code == 401
+        assert database.api_key not in database.log.read_text()

@@ -6,6 +6,7 @@ import json
 import logging
 import os
 import re
+import secrets
 import socket
 import subprocess
 import sys
@@ -50,17 +51,27 @@ MODULES = (
     "text2vec-openai,text2vec-cohere,text2vec-huggingface,ref2vec-centroid,generative-openai,qna-openai,reranker-cohere"
 )
 
+NO_ORIGIN = "http://no-page.invalid"
+"""The allowed origin of web pages. No page has it. An empty setting would allow all pages."""
+
+_CLUSTER_LOGIN = {"CLUSTER_BASIC_AUTH_USERNAME": "embedded", "CLUSTER_BASIC_AUTH_PASSWORD": secrets.token_urlsafe()}
+"""The login of the cluster port. The servers of one process share it, so that they can form a cluster."""
+
 
 class EmbeddedDB:
     """A Weaviate server in a child process.
 
-    If the port is in use, the server that listens there is used and never stopped. A server that was started here ends
-    when `stop` is called, when this object is garbage collected, or when this process ends, even if the process is
-    killed.
+    If the port is in use, the server that listens there is used and never stopped, unless the options are `private`. A
+    server that was started here ends when `stop` is called, when this object is garbage collected, or when this process
+    ends, even if the process is killed.
     """
 
     def __init__(self, options: EmbeddedOptions) -> None:
         self.options = options
+        self.api_key = secrets.token_urlsafe() if options.private else None
+        """The key of a private server. It stays the same when the server is started again."""
+        if overridden := sorted(self._key_settings().keys() & (options.additional_env_vars or {})):
+            raise ValueError(f"private=True sets {overridden[0]}: remove it from additional_env_vars, or omit private")
         self.host = LOOPBACK if options.hostname in WILDCARDS else options.hostname
         self.port = options.port or free_ports(1)[0]
         self._folder = Path(options.persistence_data_path)
@@ -84,6 +95,8 @@ class EmbeddedDB:
     def start(self) -> None:
         """Start the server and wait until it is ready. Does nothing if the port is in use."""
         if self.options.port and self.is_listening():
+            if self.api_key is not None:
+                self._check_is_own()
             LOG.debug("embedded: using the server that listens at %s", self.url)
             return
         self.ensure_paths_exist()
@@ -125,6 +138,14 @@ class EmbeddedDB:
         """Stop the server if it was started here. Can be called twice."""
         if self._stop is not None:
             self._stop()
+
+    def _check_is_own(self) -> None:
+        """Raise `WeaviateStartUpError` unless the server at the port was started here."""
+        if self.process is None or self.process.poll() is not None:
+            raise WeaviateStartUpError(
+                f"port {self.port} is in use, and private=True needs a server of its own: close the client that "
+                "started the other server, or pass port=0 and another persistence_data_path to EmbeddedOptions"
+            )
 
     def _choose_writer(self) -> Writer:
         """Return the Weaviate version and the node name to start the server with.
@@ -183,18 +204,40 @@ class EmbeddedDB:
             "CLUSTER_DATA_BIND_PORT": data,
             "CLUSTER_GOSSIP_BIND_PORT": gossip,
             "CLUSTER_HOSTNAME": str(self._writer.node),
+            "CORS_ALLOW_ORIGIN": NO_ORIGIN,
             "DISABLE_TELEMETRY": "true",
             "ENABLE_MODULES": MODULES,
             "GO_PROFILING_DISABLE": "true",
             "GRPC_PORT": str(options.grpc_port) if is_free(options.grpc_port) else grpc,
-            "PERSISTENCE_DATA_PATH": options.persistence_data_path,
+            "PERSISTENCE_DATA_PATH": os.fspath(options.persistence_data_path),
             "QUERY_DEFAULTS_LIMIT": "20",
             "RAFT_BOOTSTRAP_EXPECT": "1",
             "RAFT_INTERNAL_RPC_PORT": raft_rpc,
             "RAFT_PORT": raft,
             "RAFT_TIMEOUTS_MULTIPLIER": "1",  # the default is for clusters, and costs seconds at each start
         }
-        return defaults | self._settings()
+        return defaults | self._cluster_login() | self._settings() | self._key_settings()
+
+    def _cluster_login(self) -> dict[str, str]:
+        """Return the settings that close the cluster port, which serves all objects on all network interfaces."""
+        settings = self._settings()
+        has_own_login = any(name in settings for name in _CLUSTER_LOGIN)
+        # The other nodes of a cluster may run in other processes, which don't know the password.
+        is_open_cluster = "RAFT_JOIN" in settings and self.api_key is None
+        return {} if has_own_login or is_open_cluster else _CLUSTER_LOGIN
+
+    def _key_settings(self) -> dict[str, str]:
+        """Return the settings of a private server. They override the environment of this process."""
+        if self.api_key is None:
+            return {}
+        # No setting restricts the gRPC port to an address, so only a key closes it:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/server.go#L442
+        return {
+            "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+            "AUTHENTICATION_APIKEY_ALLOWED_KEYS": self.api_key,
+            "AUTHENTICATION_APIKEY_ENABLED": "true",
+            "AUTHENTICATION_APIKEY_USERS": "embedded",
+        }
 
     def _wait_until_ready(self) -> None:
         assert self.process is not None
@@ -218,8 +261,10 @@ class EmbeddedDB:
         """
         started = self._writer.version
         if "://" not in started:
+            headers = () if self.api_key is None else (("authorization", f"Bearer {self.api_key}"),)
+            transport = HttpTransport(ServerUrl.parse(self.url), keep_alive=0)
             with suppress(WeaviateConnectionError):
-                response = HttpTransport(ServerUrl.parse(self.url), keep_alive=0).send(META, Deadline(5, 5))
+                response = transport.send(replace(META, headers=headers), Deadline(5, 5))
                 version = str((object_or_none(response) or {}).get("version"))
                 return version if RELEASE.fullmatch(version) else started
         return started

@@ -37,18 +37,23 @@ class EmbeddedOptions:
     environment variable `WEAVIATE_BINARY` is set, that binary runs instead. Port 0 picks a free port.
     If `grpc_port` is in use, for example by another embedded server, the server takes a free port.
     `additional_env_vars` override the environment variables that the server gets by default.
+
+    With `private=True`, the server requires a random API key that only its own client has. Without it, anyone who can
+    reach the gRPC port can read and change the data. That port listens on all network interfaces.
     """
 
-    persistence_data_path: str = DEFAULT_PERSISTENCE_DATA_PATH
-    binary_path: str = DEFAULT_BINARY_PATH
+    persistence_data_path: str | os.PathLike[str] = DEFAULT_PERSISTENCE_DATA_PATH
+    binary_path: str | os.PathLike[str] = DEFAULT_BINARY_PATH
     version: str = DEFAULT_VERSION
     port: int = 8079
     hostname: str = "127.0.0.1"
     additional_env_vars: dict[str, str] | None = field(default=None, repr=False)  # has the keys of providers
     grpc_port: int = 50060
+    private: bool = field(default=False, kw_only=True)
 
     def __post_init__(self) -> None:
         release_tag(self.version)
+        check_type(self.private, bool, "private")
 
 
 def release_tag(version: str) -> str | None:

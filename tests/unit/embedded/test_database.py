@@ -164,6 +164,67 @@ def test_the_environment_of_the_server(binary, options, monkeypatch):
     assert int(settings["CLUSTER_DATA_BIND_PORT"]) == int(settings["CLUSTER_GOSSIP_BIND_PORT"]) + 1
 
 
+def environment_of(options):
+    """Start a server, and return the environment variables that it gets."""
+    with weaviate.Client(embedded_options=options):
+        return json.loads(Path(options.persistence_data_path, "environment.json").read_text())
+
+
+@runs_embedded_server
+@pytest.mark.parametrize(
+    "own",
+    [
+        {"CLUSTER_BASIC_AUTH_USERNAME": "ann", "CLUSTER_BASIC_AUTH_PASSWORD": "secret"},
+        {"CLUSTER_BASIC_AUTH_USERNAME": "ann"},
+        {"RAFT_JOIN": "node1,node2"},
+    ],
+)
+def test_own_settings_for_web_pages_and_clusters_win(binary, options, own):
+    options.additional_env_vars = {**own, "CORS_ALLOW_ORIGIN": "*"}
+
+    settings = environment_of(options)
+
+    assert settings["CORS_ALLOW_ORIGIN"] == "*"
+    assert {name: value for name, value in settings.items() if "BASIC_AUTH" in name or name == "RAFT_JOIN"} == own
+
+
+@runs_embedded_server
+def test_each_private_server_has_its_own_key_whatever_the_environment_says(binary, options, monkeypatch):
+    monkeypatch.setenv("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED", "true")
+    options.private = True
+
+    first, second = environment_of(options), environment_of(options)
+
+    assert first["AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"] == "false"
+    assert first["AUTHENTICATION_APIKEY_ALLOWED_KEYS"] != second["AUTHENTICATION_APIKEY_ALLOWED_KEYS"]
+
+
+def test_a_private_client_does_not_use_another_server(options):
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        options.private, options.port = True, other.getsockname()[1]
+
+        with pytest.raises(WeaviateStartUpError, match=f"port {options.port} is in use, and private=True needs"):
+            weaviate.Client(embedded_options=options)
+
+
+def test_a_private_server_takes_no_other_credentials(options):
+    options.private = True
+
+    with pytest.raises(ValueError, match="makes its own API key"):
+        weaviate.Client(embedded_options=options, auth_client_secret=weaviate.AuthApiKey("key"))
+
+    options.additional_env_vars = {"AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true"}
+    with pytest.raises(ValueError, match="private=True sets AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"):
+        weaviate.Client(embedded_options=options)
+
+
+@runs_embedded_server
+def test_the_folders_may_be_path_objects(binary, tmp_path):
+    options = EmbeddedOptions(tmp_path / "data", tmp_path / "cache", port=0)
+
+    assert environment_of(options)["PERSISTENCE_DATA_PATH"] == str(tmp_path / "data")
+
+
 @runs_embedded_server
 def test_two_servers_with_the_default_grpc_port(binary, options):
     with socket.create_server(("", 0)) as taken:
