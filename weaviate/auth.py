@@ -5,24 +5,28 @@ Use `AuthApiKey` for API keys. The other classes are for servers with an OpenID 
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
 from weaviate.warnings import Warnings
 
 SCOPES: TypeAlias = str | list[str] | tuple[str, ...]
+Secret: TypeAlias = str | Callable[[], str | Awaitable[str]]
 
 
 @dataclass
 class AuthApiKey:
-    """An API key.
+    """An API key, or a function that returns the current key.
+
+    The client calls the function for each request. For `AsyncClient`, it may be a coroutine function.
 
     >>> from weaviate.auth import AuthApiKey
     >>> AuthApiKey("my-key")
     AuthApiKey()
     """
 
-    api_key: str = field(repr=False)
+    api_key: Secret = field(repr=False)
 
 
 @dataclass
@@ -31,13 +35,18 @@ class AuthBearerToken:
 
     If `refresh_token` is given, the client refreshes the access token. Otherwise the client sends the access token
     until the server rejects it.
+
+    `access_token` may be a function that returns the current token. The client calls it for each request, and ignores
+    `expires_in`. For `AsyncClient`, it may be a coroutine function.
     """
 
-    access_token: str = field(repr=False)
+    access_token: Secret = field(repr=False)
     expires_in: int = 60
     refresh_token: str | None = field(default=None, repr=False)
 
     def __post_init__(self) -> None:
+        if callable(self.access_token) and self.refresh_token is not None:
+            raise ValueError("access_token is a function, which has to refresh the token itself: omit refresh_token")
         if self.expires_in and self.expires_in < 0:
             Warnings.auth_negative_expiration_time(self.expires_in)
 

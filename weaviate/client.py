@@ -17,8 +17,9 @@ from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
 from weaviate.connect.connection import Connection, RestTransport, check_startup_period
-from weaviate.connect.encoding import ServerUrl, check_headers
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.generated_api import GeneratedApi, GeneratedParts
+from weaviate.connect.header_functions import check_given_headers
 from weaviate.connect.message_tables import message_tables
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.retry import RetryPolicy
@@ -28,7 +29,7 @@ from weaviate.types import resource
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Awaitable, Callable, Mapping
     from types import EllipsisType, ModuleType
 
     from typing_extensions import TypeVar
@@ -161,7 +162,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         self,
         *,
         timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str] | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None,
         tenant: str | EllipsisType | None = ...,
         repairs: bool | None = None,
@@ -181,7 +182,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         fork = copy(self)
         fork._connection = self._connection.with_options(
             timeouts=None if timeout is None else Timeouts.parse(timeout, self._config.total_timeout),
-            headers=check_headers((headers or {}).items()),
+            headers=check_given_headers((headers or {}).items()),
             retry=None if retry is None else RetryPolicy(retry or None),
         )
         if tenant is not ...:
@@ -231,7 +232,8 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
     `path`: a file in which the server inside this process stores its objects.
     `embedded_options`: download and run a server, and stop it with this client.
     `auth_client_secret`: credentials, such as `weaviate.AuthApiKey(key)`.
-    `additional_headers`: headers for every request, such as a provider's key: `{"X-OpenAI-Api-Key": key}`.
+    `additional_headers`: headers for every request, such as a provider's key: `{"X-OpenAI-Api-Key": key}`. A value
+    may be a function, which is called for each request.
     `additional_config`: a `weaviate.Config`, for retries, the total timeout, the connection pool and checks of queries.
     `timeout_config`: seconds for connecting and for reading.
     `startup_period`: seconds to wait for the server. `WeaviateStartUpError` is raised after that. None does not wait.

@@ -16,6 +16,7 @@ from weaviate._core.hints import did_you_mean
 from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_node
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
+from weaviate.connect.header_functions import SENDER
 from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -346,11 +347,13 @@ class Catalog:
     @classmethod
     def of(cls, connection: BaseConnection) -> Catalog:
         """Return the cache for a connection. Clients from `with_options` share the cache if their credentials match."""
-        return connection.apis.for_credential(connection.headers, cls)
+        return connection.apis.for_credential(
+            connection.headers, CatalogBySender if connection.header_functions else cls
+        )
 
     def recall(self, key: Hashable) -> Recalled:
         """Return the cached value for a key, and whether the value is still fresh. No request is sent."""
-        entry = self._entries.get(key)
+        entry = self._entries.get(self._own(key))
         if entry is None:
             return Recalled()
         stamp, value = entry
@@ -362,7 +365,7 @@ class Catalog:
         If the result is empty or the lookup raises an error, the cache has no entry for `key` afterwards.
         """
         stamp = self.apis.stamp()
-        self._entries.pop(key, None)
+        self._entries.pop(self._own(key), None)
         if value := (yield from look_up):
             self.keep(key, value, stamp)
         return value
@@ -375,7 +378,7 @@ class Catalog:
         """
         if len(self._entries) >= _MOST_ENTRIES:
             self._entries.clear()
-        self._entries[key] = stamp or self.apis.stamp(), value
+        self._entries[self._own(key)] = stamp or self.apis.stamp(), value
 
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
         """Return the definition of a class from the cache, or from the server if the cached definition is stale.
@@ -389,8 +392,19 @@ class Catalog:
             return definition
         return (yield from self.learn(name, visible_class(name)))
 
+    def _own(self, key: Hashable) -> Hashable:
+        """Return the key under which the current sender's entry is stored."""
+        return key
+
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.apis,)
+
+
+class CatalogBySender(Catalog):
+    """The cache for credentials that come from functions. Each result of the functions has its own entries."""
+
+    def _own(self, key: Hashable) -> Hashable:
+        return SENDER.get(), key
 
 
 # A named vector that is given as an array with one row can be a vector or a multi-vector. Only the class definition

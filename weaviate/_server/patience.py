@@ -24,9 +24,10 @@ from weaviate.connect.flow import Pause, intercept
 from weaviate.connect.operations import Operation, unexpected_status
 from weaviate.connect.repeatable import is_repeatable
 from weaviate.connect.retry import backoff, will_pass
-from weaviate.connect.startup import READY
+from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Request, Response
 from weaviate.exceptions import (
+    AuthenticationFailedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
@@ -87,6 +88,7 @@ class Patience:
     def __init__(self, connection: BaseConnection, job: str, *, needs_response: bool = False) -> None:
         self._job = job
         self._clock = connection.clock
+        self._login = connection.origin.login
         self._policy = connection.retry_policy
         self._is_in_process = connection.is_in_process
         self._deadline = -math.inf if needs_response else math.inf
@@ -204,13 +206,16 @@ class Patience:
         """
         if not self._has_time:
             return False
+        probe = META if self._login and self._login.outage else READY  # a server is ready for an invalid token too
+        subject = "Weaviate"
         try:
-            is_down = (yield READY).status_code >= 500
+            is_down = (yield probe).status_code >= 500
         except WeaviateBaseError as error:
             is_down = isinstance(error, WeaviateConnectionError) and not error.is_lasting
+            subject = "The login" if isinstance(error, AuthenticationFailedException) else subject
         if is_down and self._deadline == math.inf:
             self._deadline = self._clock() + RESTART_SECONDS
-            _LOG.warning("Weaviate is unavailable: %s waits up to %.0f s for a restart", self._job, RESTART_SECONDS)
+            _LOG.warning("%s is unavailable: %s waits up to %.0f s for a restart", subject, self._job, RESTART_SECONDS)
         return is_down
 
     @property
@@ -313,10 +318,10 @@ def _retry_limit(error: BaseException) -> int:
 
 def _may_be_node_restart(error: WeaviateBaseError) -> bool:
     """Return True if the restart of a node could explain an error. A starting node causes 404, 422 and 500."""
-    if isinstance(error, UnexpectedStatusCodeException):
-        return error.status_code not in {400, 401, 403}
     if isinstance(error, WeaviateConnectionError):
         return not error.is_lasting
+    if isinstance(error, UnexpectedStatusCodeException):
+        return error.status_code not in {400, 401, 403}
     return getattr(error, "may_pass", False)
 
 

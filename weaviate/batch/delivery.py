@@ -563,8 +563,8 @@ def _mark_doubtful(items: Iterable[Item]) -> None:
 
 def _transient_error(error: WeaviateBaseError) -> SendError | None:
     """Return the error if it is transient, so that a retry may help. Otherwise return None."""
-    if isinstance(error, ClassNotLoadedError):
+    if isinstance(error, (ClassNotLoadedError, WeaviateConnectionError)):
         return error
     if isinstance(error, UnexpectedStatusCodeException):
         return error if will_pass(cast("Response", error.response), _RETRIED_STATUSES) else None
-    return error if isinstance(error, WeaviateConnectionError) else None
+    return None

@@ -9,12 +9,14 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import check_type, type_name
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthCredentials
 from weaviate.connect.encoding import check_headers
+from weaviate.connect.header_functions import HeaderFunction, check_given_headers
 from weaviate.util import is_weaviate_domain
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from weaviate.auth import OidcAuth
+    from weaviate.auth import OidcAuth, Secret
     from weaviate.connect.encoding import ServerUrl
+    from weaviate.connect.header_functions import GivenHeaders
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +28,7 @@ class ClientAuth:
     and password in the URL.
     """
 
-    headers: tuple[tuple[str, str], ...] = field(repr=False)
+    headers: GivenHeaders = field(repr=False)
     login: OidcAuth | None
 
     @classmethod
@@ -44,15 +46,17 @@ class ClientAuth:
             )
         # As in v3, a header without a value is left out: {"X-OpenAI-Api-Key": os.getenv("OPENAI_APIKEY")}.
         items = cast("Mapping[Any, Any]", additional or {}).items()
-        given = check_headers((name, value) for name, value in items if value is not None)
-        headers = {**dict(cluster_headers(url)), **dict(given)}
+        given = check_given_headers((name, value) for name, value in items if value is not None)
+        headers = dict((*cluster_headers(url), *given))
         authorization = headers.pop("authorization", None)
         if credentials is not None and authorization is not None:
             Warnings.auth_header_and_auth_secret()
             authorization = None
         login = None
         if isinstance(credentials, AuthApiKey):
-            authorization = bearer(credentials.api_key, "AuthApiKey.api_key")
+            authorization = _authorization(credentials.api_key, "AuthApiKey.api_key")
+        elif isinstance(credentials, AuthBearerToken) and callable(credentials.access_token):
+            authorization = _authorization(credentials.access_token, "AuthBearerToken.access_token")
         elif credentials is not None:
             login = credentials
             if isinstance(credentials, AuthBearerToken):
@@ -75,6 +79,10 @@ def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:
     # The module takes the URL from each request, and fails without it:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modulecomponents/clients/weaviateembed/weaviate_embed.go#L149-L154
     return (("x-weaviate-cluster-url", f"https://{url.host}"),) if is_weaviate_domain(url.host) else ()
+
+
+def _authorization(token: Secret, name: str) -> str | HeaderFunction:
+    return HeaderFunction(token, name, is_token=True) if callable(token) else bearer(token, name)
 
 
 def bearer(token: Any, name: str) -> str:

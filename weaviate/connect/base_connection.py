@@ -10,6 +10,7 @@ import time
 from contextvars import Context
 from copy import copy
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import urljoin, urlsplit
 
@@ -17,6 +18,7 @@ from weaviate._core.arguments import release_numbers
 from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
+from weaviate.connect.header_functions import CredentialsUnavailableError, HeaderSupply
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
     MESSAGE_HEADERS,
@@ -32,6 +34,7 @@ from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import Request, Timeouts, connection_error, extend_message
 from weaviate.exceptions import (
     QueryValueError,
+    UnauthorizedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
@@ -42,6 +45,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.header_functions import Attempt, GivenHeaders
     from weaviate.connect.message_tables import MessageTables
     from weaviate.connect.oidc import Login
     from weaviate.connect.operations import Operation
@@ -61,6 +65,16 @@ _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
 
 _SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
+
+_TOKEN_REFUSED = (
+    "The server rejected the access token. If an AuthBearerToken has expired, pass a new token, a "  # noqa: S105
+    "refresh_token, or a function that returns the current token."
+)
+_RESULT_REFUSED = "The server rejected the key or token that the function returned. It may have expired."
+
+
+class RenewalUnavailableError(UnauthorizedException, CredentialsUnavailableError):
+    """The server has rejected the access token, and the identity provider can't issue a new one for now."""
 
 
 def _with_defaults(stored: State) -> State:
@@ -84,16 +98,16 @@ class BaseConnection:
         transport: Transport | AsyncTransport,
         *,
         url: ServerUrl,
-        headers: tuple[tuple[str, str], ...] = (),
+        headers: GivenHeaders = (),
         timeouts: Timeouts,
         retry: RetryPolicy,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self.address = url
         self.url = str(url)
-        self.headers = headers
         if not any(name == "content-type" for name, _ in headers):
-            self.headers = (("content-type", "application/json"), *headers)
+            headers = (("content-type", "application/json"), *headers)
+        self._set_headers(headers)
         self.timeouts = timeouts
         self.login: Login | None = None
         self._server_version: str = ""
@@ -112,6 +126,10 @@ class BaseConnection:
         self._owns_transport = True
         self._origin: Self | None = None
         self._has_own_authorization = False
+
+    def _set_headers(self, headers: GivenHeaders) -> None:
+        self.headers = tuple((name, value) for name, value in headers if isinstance(value, str))
+        self.header_functions = tuple((name, value) for name, value in headers if not isinstance(value, str))
 
     def __copy__(self) -> Self:
         fork = object.__new__(type(self))
@@ -179,7 +197,7 @@ class BaseConnection:
         self,
         *,
         timeouts: Timeouts | None = None,
-        headers: tuple[tuple[str, str], ...] = (),
+        headers: GivenHeaders = (),
         retry: RetryPolicy | None = None,
     ) -> Self:
         """Return a copy with other settings that shares this connection's transport and login.
@@ -191,7 +209,8 @@ class BaseConnection:
         fork.timeouts = timeouts or self.timeouts
         fork.retry_policy = retry or self.retry_policy
         replaced = {name for name, _ in headers}
-        fork.headers = (*(header for header in self.headers if header[0] not in replaced), *headers)
+        own: GivenHeaders = (*self.headers, *self.header_functions)
+        fork._set_headers((*(header for header in own if header[0] not in replaced), *headers))
         if "authorization" in replaced:
             fork.login, fork._has_own_authorization = None, True
         return fork
@@ -221,6 +240,8 @@ class BaseConnection:
     def _steps(self, flow: Flow[T]) -> Steps[T]:
         deadline = None
         try:
+            # The functions are called first, because their results select the cached data that the flow may read.
+            supply = (yield from HeaderSupply(self.header_functions).prepare()) if self.header_functions else None
             step = next(flow)
             while True:
                 response: Any = None
@@ -228,12 +249,14 @@ class BaseConnection:
                     if isinstance(step, OneDeadline):
                         deadline = deadline or self.timeouts.deadline(self.clock)
                     elif isinstance(step, (Pause, Blocking)):
+                        supply = None  # its results would be old by the next request
                         response = yield step
                     elif isinstance(step, Concurrent):  # many flows may run, so the deadline restarts after them
+                        supply = None
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
                         deadline = deadline and self.timeouts.deadline(self.clock)
                     else:
-                        response = yield from self.request(step, deadline)
+                        response = yield from self.request(step, deadline, supply)
                 except (WeaviateBaseError, OSError) as error:
                     step = flow.throw(error)
                 else:
@@ -248,13 +271,17 @@ class BaseConnection:
         finally:
             flow.close()
 
-    def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
+    def request(
+        self, request: Request | Operation[Any], deadline: Deadline | None = None, supply: HeaderSupply | None = None
+    ) -> Steps[Response]:
         """Return the steps that send a request, and retry it after transient errors if that is safe.
 
         The result is the last response, whatever its status. Raises `WeaviateConnectionError` if there is no response.
-        A query that calls a paid model raises after a timeout, and is not retried.
+        A query that calls a paid model raises after a timeout, and is not retried. `supply` may have the results of the
+        connection's header functions for the first attempt.
         """
-        send, is_paid_query = self._attempt, False
+        send: Attempt = self._attempt
+        is_paid_query = False
         if isinstance(request, Request):
             request = replace(request, headers=(*self.headers, *request.headers))
         else:
@@ -262,6 +289,10 @@ class BaseConnection:
             is_paid_query = not request.repeatable and is_paid(operation)
             if operation.path.startswith("/grpc-web/"):
                 send = self._attempt_message
+        if self.header_functions:
+            supply = supply or HeaderSupply(self.header_functions)
+            yield from supply.prepare()  # before the deadline starts, because readiness checks have only half a second
+            send = partial(supply.attempt, send)
         deadline = deadline or self.timeouts.deadline(self.clock)
         attempt = 0
         while True:
@@ -274,6 +305,7 @@ class BaseConnection:
                 raise timeout_error(outcome)
             if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
                 self.retry_policy.refund()
+                outcome = self._with_advice(outcome) if outcome.status_code == 401 else outcome
                 return outcome if attempt == 1 else replace(outcome, attempts=attempt)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             wait, note = self._next_wait(judged, outcome, deadline, attempt)
@@ -287,6 +319,12 @@ class BaseConnection:
                     del outcome
             else:
                 return replace(outcome, attempts=attempt, note=note)
+
+    def _with_advice(self, refusal: Response) -> Response:
+        """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key."""
+        if self.login is not None:
+            return replace(refusal, note=_TOKEN_REFUSED)
+        return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(self.header_functions) else refusal
 
     def _next_wait(
         self, request: Request, failure: Outcome, deadline: Deadline, attempt: int
@@ -373,7 +411,10 @@ class BaseConnection:
         if isinstance(outcome, WeaviateConnectionError) or outcome.status_code != 401:
             return outcome
         if not (yield from login.renew(token, deadline)):
-            return outcome
+            if login.outage is None:
+                return outcome
+            note = f"The token can't be refreshed for now: {login.outage}"
+            return RenewalUnavailableError(f"{request.method} {request.template}", replace(outcome, note=note))
         token = yield from login.header(deadline)
         return (yield from self._follow_redirects(_authorized(request, token), deadline, attempt))
 

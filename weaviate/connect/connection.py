@@ -9,6 +9,7 @@ from weaviate._core.arguments import check_type
 from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
 from weaviate.connect.flow import drive, drive_async, respond
+from weaviate.connect.header_functions import HeaderSupply
 from weaviate.connect.operations import decode_object, typed_result
 from weaviate.connect.repeatable import is_repeatable
 from weaviate.connect.startup import META, wait_until_ready
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.header_functions import GivenHeaders
     from weaviate.connect.operations import Operation
     from weaviate.connect.retry import RetryPolicy
     from weaviate.connect.transport import AsyncTransport, Deadline, Response, Transport
@@ -47,7 +49,7 @@ class Connection(BaseConnection):
         transport: Transport,
         *,
         url: ServerUrl,
-        headers: tuple[tuple[str, str], ...] = (),
+        headers: GivenHeaders = (),
         timeouts: Timeouts,
         retry: RetryPolicy,
         sleep: Callable[[float], object] = time.sleep,
@@ -122,7 +124,8 @@ class Connection(BaseConnection):
     def get_current_bearer_token(self) -> str:
         """Return the value of the authorization header, "" if there is none."""
         if self.login is None:
-            return dict(self.headers).get("authorization", "")
+            supplied = self.drive(HeaderSupply(self.header_functions).call())
+            return dict((*self.headers, *supplied)).get("authorization", "")
         return drive(self.login.header(self.timeouts.deadline(self.clock)), self._sleep)
 
     @property
@@ -142,9 +145,7 @@ class AsyncConnection(BaseConnection):
     _transport: AsyncTransport
     wait_until_ready = wait_until_ready
 
-    def __init__(
-        self, *, url: ServerUrl, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy
-    ) -> None:
+    def __init__(self, *, url: ServerUrl, headers: GivenHeaders = (), timeouts: Timeouts, retry: RetryPolicy) -> None:
         super().__init__(_NotConnected(), url=url, headers=headers, timeouts=timeouts, retry=retry)
 
     def __copy__(self) -> Self:
@@ -152,7 +153,9 @@ class AsyncConnection(BaseConnection):
         fork._origin = self.origin
         return fork
 
-    def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
+    def request(
+        self, request: Request | Operation[Any], deadline: Deadline | None = None, supply: HeaderSupply | None = None
+    ) -> Steps[Response]:
         """Return the steps that send and retry a request.
 
         A copy made by `with_options` first takes the current transport, server version and login from the original
@@ -162,7 +165,7 @@ class AsyncConnection(BaseConnection):
             self._transport, self._server_version = origin._transport, origin._server_version
             if origin.login is not None and origin.login is not self.login and not self._has_own_authorization:
                 self.use_login(origin.login)
-        return super().request(request, deadline)
+        return super().request(request, deadline, supply)
 
     @property
     def is_open(self) -> bool:

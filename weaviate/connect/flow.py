@@ -58,6 +58,13 @@ class Blocking:
     function: Callable[[], object]
 
 
+@dataclass(frozen=True, slots=True)
+class Call:
+    """A step that calls a user's function. With asyncio, it runs in a thread unless it is a coroutine function."""
+
+    function: Callable[[], object]
+
+
 @dataclass(slots=True)  # a frozen one takes three times as long to create
 class Send:
     """A step that sends one request over a transport. The generator receives the response."""
@@ -110,7 +117,7 @@ class Concurrent:
 
 FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
-Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together | Detached, Any, T]"
+Steps: TypeAlias = "Generator[Send | Pause | Blocking | Call | Together | Detached, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
@@ -163,7 +170,7 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
                     result: object = step.transport.send(step.request, step.deadline)
                 elif isinstance(step, Pause):
                     result = sleep(step.seconds)
-                elif isinstance(step, Blocking):
+                elif isinstance(step, (Blocking, Call)):
                     result = step.function()
                 elif isinstance(step, Detached):
                     result = run_in_thread(partial(drive, sleep=sleep), step.steps, step.seconds)
@@ -196,6 +203,8 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
                     result = await sleep(step.seconds)
                 elif isinstance(step, Blocking):
                     result = await finish_in_thread(step.function)
+                elif isinstance(step, Call):
+                    result = await _call_async(step.function)
                 elif isinstance(step, Detached):
                     result = await run_in_task(partial(drive_async, sleep=sleep), step.steps, step.seconds)
                 else:
@@ -227,6 +236,21 @@ async def finish_in_thread(function: Callable[[], T]) -> T:
             with suppress(asyncio.CancelledError):  # a cancel scope of anyio cancels each wait
                 await asyncio.wait([call])
         raise
+
+
+async def _call_async(function: Callable[[], object]) -> object:
+    """Call a function without blocking the event loop, and await its result if that is awaitable."""
+    import asyncio
+    from inspect import isawaitable, iscoroutinefunction
+
+    def call() -> object:
+        try:
+            return function()
+        except StopIteration as error:  # a future can't hold it, and would never finish
+            raise RuntimeError("the function raised StopIteration") from error
+
+    result = call() if iscoroutinefunction(function) else await asyncio.to_thread(call)
+    return await result if isawaitable(result) else result
 
 
 def _drive_together(together: Together, sleep: Callable[[float], object]) -> list[Any]:

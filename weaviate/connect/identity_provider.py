@@ -12,7 +12,9 @@ from urllib.parse import unquote_plus, urlencode, urlsplit
 
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import Send
+from weaviate.connect.header_functions import CredentialsUnavailableError
 from weaviate.connect.operations import object_or_none
+from weaviate.connect.retry import TRANSIENT_STATUSES
 from weaviate.connect.transport import Deadline, Request
 from weaviate.exceptions import (
     SNIPPET_LENGTH,
@@ -173,9 +175,9 @@ def _basic_authorization(fields: Mapping[str, str]) -> str:
 def _document(response: Response, endpoint: Endpoint) -> dict[str, Any]:
     if response.status_code != 200:
         hint = ", redirects are not followed" if 300 <= response.status_code < 400 else ""
-        raise AuthenticationFailedException(
-            f"login failed: {endpoint} responded with status {response.status_code}{hint}"
-        )
+        may_pass = response.status_code in TRANSIENT_STATUSES or response.status_code >= 500
+        kind = CredentialsUnavailableError if may_pass else AuthenticationFailedException
+        raise kind(f"login failed: {endpoint} responded with status {response.status_code}{hint}")
     value = object_or_none(response)
     if value is None:
         raise AuthenticationFailedException(f"login failed: the response of {endpoint} is not a JSON object")

@@ -164,6 +164,11 @@ class Login:
         self._clock = clock
         self._reset()
 
+    @property
+    def outage(self) -> WeaviateConnectionError | None:
+        """The error of the last refresh, if the identity provider was unavailable."""
+        return self._failure if isinstance(self._failure, WeaviateConnectionError) else None
+
     def header(self, deadline: Deadline) -> Steps[str]:
         """Return the authorization header. Refreshes a token that expires soon."""
         token, now = self._token, self._clock()

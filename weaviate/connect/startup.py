@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate.connect.flow import Pause
+from weaviate.connect.header_functions import CredentialsUnavailableError
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
@@ -87,6 +88,8 @@ def wait_until_ready(connection: BaseConnection, period: int) -> Steps[None]:
         outcome: Outcome
         try:
             outcome = yield from poll.request(READY)
+        except CredentialsUnavailableError:  # the server is not to blame
+            raise
         except WeaviateConnectionError as error:
             outcome, reason = error.with_traceback(None), str(error)
         else:

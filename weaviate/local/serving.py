@@ -98,7 +98,7 @@ def serve(
     hosts = AllowedHosts(allowed_hosts)
     with ExitStack() as running:
         http = running.enter_context(HttpServer(host, port))
-        if ipaddress.ip_address(http.server_address[0]).is_loopback:
+        if ipaddress.ip_address(http.socket.getsockname()[0]).is_loopback:
             limit_body = http.admit
             http.admit = lambda head: hosts.refusal(head) or limit_body(head)
         settings = replace(Settings.from_environment(env or {}, http.url), production_schema=production_schema)

@@ -223,6 +223,8 @@ def test_a_warning_that_the_program_makes_an_error_breaks_nothing():
 class ScriptedLogin:
     """A login that plays a script of headers. None means that the refresh fails."""
 
+    outage = None
+
     def __init__(self, *headers):
         self.headers = list(headers)
         self.renewed = []
