@@ -120,7 +120,7 @@ class Warnings:
     )
     depth_cut_off = _Warning(
         UserWarning,
-        "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the default of its "
+        "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the limit of its "
         "setting QUERY_MAXIMUM_RESULTS. More objects may match. Lower the depth, or raise that setting.",
     )
     slow_workaround = _Warning(

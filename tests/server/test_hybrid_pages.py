@@ -1,10 +1,11 @@
-"""The pages, the total and the facets of a hybrid search with a depth, and the warnings for those that servers cut."""
+"""The pages, the total and the facets of a search with a depth, and the warnings for those that servers cut."""
 
 import random
 from collections import Counter
 
 import pytest
 
+import weaviate
 from tests.local.conftest import prop, uid
 from tests.servers import NEWEST
 
@@ -116,11 +117,38 @@ def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name)
 def test_keyword_pages_repeat_objects_with_equal_scores_unless_they_have_a_depth(client, name):
     tickets = client.query.get(name, ["n"])
 
-    plain = pages(tickets.copy().with_bm25("printer", ["subject"]), 5, 20)
-    ranked = pages(tickets.with_hybrid("printer", alpha=0, properties=["subject"], depth=1000), 5, 20)
+    with pytest.warns(UserWarning, match="differently for each page"):
+        plain = pages(tickets.copy().with_bm25("printer", ["subject"]), 5, 20)
+    ranked = pages(tickets.copy().with_bm25("printer", ["subject"], depth=1000), 5, 20)
+    by_hybrid = pages(tickets.with_hybrid("printer", alpha=0, properties=["subject"], depth=1000), 5, 20)
 
     assert len({row["n"] for page in plain for row in page}) < 20
     assert len({row["n"] for page in ranked for row in page}) == 20
+    assert by_hybrid == ranked
+
+
+def test_keyword_pages_are_the_parts_of_one_ranking_and_the_total_counts_them(client, name):
+    tickets = client.query.get(name, ["n"]).with_additional(["id", "score"]).with_where(OPEN)
+    total = client.query.aggregate(name).with_meta_count().with_where(OPEN)
+
+    for depth, expected in (90, 90), (1000, 195):
+        whole = rows(tickets.copy().with_bm25("printer").with_limit(depth))
+        paged = pages(tickets.copy().with_bm25("printer", depth=depth), 70, expected + 70)
+
+        assert [row for page in paged for row in page] == sorted(whole, key=by_score)
+        assert rows(total.copy().with_bm25("printer", depth=depth)) == [{"meta": {"count": expected}}]
+        assert len(whole) == expected
+
+
+def test_keyword_pages_need_no_target_in_a_class_with_named_vectors(client, make_class):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
+    name = make_class(prop("subject", "text"), vectorizer=None, vectorConfig={"subject": own, "note": own})
+    for n, subject in enumerate(["printer", "printer jam", "desk"]):
+        client.data_object.create({"subject": subject}, name, uid(n))
+
+    answer = client.query.get(name, ["subject"]).with_bm25("printer", depth=100).with_offset(1).do()
+
+    assert answer == {"data": {"Get": {name: [{"subject": "printer jam"}]}}}
 
 
 @ON_FEWER_SERVERS
@@ -169,3 +197,15 @@ def test_a_page_and_the_total_have_objects_whose_uuids_were_written_in_other_spe
 
     assert rows(client.query.get(name, ["n"]).with_hybrid(**search)) == [{"n": 0}, {"n": 1}, {"n": 2}]
     assert rows(client.query.aggregate(name).with_hybrid(**search).with_meta_count()) == [{"meta": {"count": 3}}]
+
+
+def test_keywords_that_stop_at_a_lowered_maximum_warn_on_the_last_page(server):
+    with weaviate.Client(server("1.39", env={"QUERY_MAXIMUM_RESULTS": "110"}).url) as client:
+        client.batch.import_objects([{"subject": "printer" if n else "desk"} for n in range(120)], "Ticket")
+        tickets = client.query.get("Ticket", ["subject"]).with_limit(100)
+        search = tickets.copy().with_hybrid("printer", alpha=0, depth=1000)
+
+        search.do()
+        with pytest.warns(UserWarning, match="returned only 110 results"):
+            search.with_offset(100).do()
+        assert "query maximum results exceeded" in str(tickets.with_bm25("printer", depth=1000).do()["errors"])

@@ -287,15 +287,27 @@ def test_a_delete_outside_an_area_that_no_shard_cuts_off(client, make_class):
 
 
 @pytest.mark.since("1.39")
-@pytest.mark.not_for("memory", "http", reason="local mode has no such limit")
-def test_an_aggregate_that_hfresh_cuts_off_warns(client, make_class):
-    name = make_class(vectorIndexType="hfresh", vectorIndexConfig={"rq": {"rescoreLimit": 120}})
-    client.batch.import_objects([{"vector": [1, n / 1000, 0.5, 0.25]} for n in range(150)], name)
-    query = client.query.aggregate(name).with_near_vector([1, 0, 0.5, 0.25], distance=0.5).with_meta_count()
-    is_cut_off = faults.RESCORE_LIMIT.is_in(release_numbers(client.get_meta()["version"]))
+@pytest.mark.not_for("http", reason="its warnings are errors of the server's thread")
+def test_a_search_that_hfresh_cuts_off_warns(client, make_class, back_end):
+    index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
+    name = make_class(prop("n", "int"), prop("title", "text"), **index)
+    client.batch.import_objects(
+        [{"n": n, "title": "sea", "vector": [1, n / 1000, 0.5, 0.25]} for n in range(150)], name
+    )
+    target = [1, 0, 0.5, 0.25]
+    count, objects = client.query.aggregate(name).with_meta_count(), client.query.get(name, ["n"])
+    has_fault = faults.RESCORE_LIMIT.is_in(release_numbers(client.get_meta()["version"]))
+    found = 120 if has_fault and not back_end.is_local else 150
 
-    with pytest.warns(UserWarning, match="at most 120 objects") if is_cut_off else nullcontext():
-        assert numbers(query.do()) == [120 if is_cut_off else 150]
+    def warned(query):
+        with pytest.warns(UserWarning, match="at most 120 objects") if has_fault else nullcontext():
+            return numbers(query.do())
+
+    assert warned(count.copy().with_near_vector(target, distance=0.5)) == [found]
+    assert warned(count.copy().with_hybrid("tide", vector=target, depth=1000)) == [found]
+    assert len(warned(objects.copy().with_near_vector(target, distance=0.5))) == found
+    assert len(warned(objects.with_hybrid("tide", vector=target, depth=1000).with_offset(100))) == found - 100
+    assert numbers(count.with_where(ALL).with_hybrid("tide", vector=target, depth=1000).do()) == [150]
 
 
 @pytest.mark.filterwarnings("ignore:.* has a date after")

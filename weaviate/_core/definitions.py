@@ -26,6 +26,9 @@ ABOUT = "_additional"
 
 VECTOR_KEYS = ("vectorizer", "vectorIndexType", "vectorIndexConfig")
 
+DEFAULT_RESCORE_LIMIT = 350
+"""The default of `rq.rescoreLimit` for an hfresh index."""
+
 _ENGLISH = (
     "a an and are as at be but by for if in into is it no not of on or such that the their then there these they this"
     " to was will with"
@@ -74,6 +77,13 @@ def omit_everywhere(keys: Collection[str], value: Any) -> Any:
 def has_tenants(definition: Mapping[str, Any]) -> bool:
     """Return True if the class has multi-tenancy."""
     return bool(section(definition, "multiTenancyConfig").get("enabled"))
+
+
+def rescore_limit(vector: JsonObject) -> int | None:
+    """Return the rescore limit of a vector's index if it is an hfresh index, and otherwise None."""
+    if vector.get("vectorIndexType") != "hfresh":
+        return None
+    return section(section(vector, "vectorIndexConfig"), "rq").get("rescoreLimit") or DEFAULT_RESCORE_LIMIT
 
 
 def has_several_shards(definition: Mapping[str, Any]) -> bool:

@@ -67,6 +67,9 @@ GEO_MATCHES = 800
 HYBRID_RESULTS = 100
 """The default of QUERY_HYBRID_MAXIMUM_RESULTS: how many keyword and how many vector results a hybrid search uses."""
 
+HFRESH_EXACT_MATCHES = 5000
+"""If a filter has fewer matches than this, an hfresh index compares them all, regardless of its rescore limit."""
+
 DEFAULT_GROUPS = 100
 """The maximum number of groups that an aggregate without a limit returns from one shard."""
 
@@ -186,13 +189,13 @@ HYBRID_PAGE = Fault(
     " reaches beyond them, so it may be short, or repeat and skip objects. Give all pages the same depth, as in"
     " with_hybrid(..., depth=1000)."
 )
-KEYWORD_TIES = Fault(
-    "can repeat and skip objects in the pages of a keyword search of {} if objects on two pages have the same"
-    " score. Use with_hybrid(query, alpha=0, depth=1000), which gives all pages one order."
+KEYWORD_PAGE = Fault(
+    "ranks the results of a keyword search of {} differently for each page, so the pages can repeat and skip objects."
+    " Give all pages the same depth, as in with_bm25(..., depth=1000)."
 )
 AUTOCUT_PAGE = Fault(
     "applies autocut to each page of this search of {} by itself, so the pages end at different jumps and can skip"
-    " objects. Get all results with one query without an offset, or use with_hybrid with a depth."
+    " objects. Get all results with one query without an offset, or give with_hybrid or with_bm25 a depth."
 )
 GROUP_PAGE = Fault(
     "groups other objects for each page of this search of {}, so the pages can repeat and skip groups. Get all groups"
@@ -209,8 +212,8 @@ OPEN_DISTANCE = Fault(
     " That limit was reached, and more objects may be in range. Set a higher one with with_object_limit."
 )
 RESCORE_LIMIT = Fault(
-    "finds at most {1:,} objects in each shard with the hfresh index of {0}, so more may be within the distance of this"
-    " aggregate. Raise rq.rescoreLimit of the index, or upgrade to 1.40.",
+    "finds at most {1:,} objects in each shard with the hfresh index of {0}, so this search may lack the more"
+    " distant ones. Raise rq.rescoreLimit of the index, or upgrade to 1.40.",
     first=((1, 35),),
     fixed=((1, 40),),
 )

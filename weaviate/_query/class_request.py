@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeAlias
 
 from weaviate._query.conditions import listed
-from weaviate._query.query_nodes import calls_models, with_arguments, with_selections
+from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
 from weaviate.gql.document import field_node, fields_of, key_of, selections
 
 if TYPE_CHECKING:
@@ -101,10 +101,7 @@ class ClassRequest:
     @property
     def count_keys(self) -> list[tuple[str, str]]:
         """The response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
-        metas = [each for each in fields_of(self.given) if each.name.value == "meta"]
-        return [
-            (key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"
-        ]
+        return count_keys(self.given)
 
     def key_of(self, name: str) -> str | None:
         """Return the key of a property in the result rows (its alias or name), or None if it is not selected."""

@@ -79,7 +79,7 @@ class ForEachClass:
                 if text is not None:  # builders have warned already
                     _warn_of_far_dates(entries(node.arguments or (), {}))
                 enabled = self._enabled_workarounds(root.name.value, connection)
-                if _has_trigger(node, enabled.triggers):
+                if _has_trigger(root.name.value, node, enabled.triggers):
                     parts.append(_ClassPart(query, _request_of(root, node), enabled.workarounds, key_of(root)))
         except INVALID_QUERY:
             return None
@@ -128,11 +128,12 @@ def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
     return ClassRequest(cast("Kind", root.name.value), node, arguments)
 
 
-def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
+def _has_trigger(kind: str, node: FieldNode, triggers: frozenset[str]) -> bool:
     """Return True if a class field uses one of the `triggers`.
 
     A trigger is a word that makes a workaround relevant: an argument, a key of a `near...` search, a filter operator,
-    or `topOccurrences`. The trigger "offset" counts only if the field also has a filter.
+    or `topOccurrences`. The trigger "offset" counts only if the field also has a filter, and the keys of a search don't
+    count in a `Get` with a limit.
     """
     if "topOccurrences" in triggers and _selects_top_occurrences(node):
         return True
@@ -145,6 +146,8 @@ def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
         return True
     if not triggers.isdisjoint(arguments):
         return True
+    if kind == "Get" and "limit" in arguments:
+        return False
     searches = [value for name, value in arguments.items() if name.startswith("near")]
     return any(each.name.value in triggers for near in searches for each in getattr(near, "fields", ()))
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.repeatable import PAID_FIELDS
-from weaviate.gql.document import argument_node, field_node, fields_of, selections
+from weaviate.gql.document import argument_node, field_node, fields_of, key_of, selections
 from weaviate.search.fields import SelectedField, Selection, document_of, selected_fields, value_node
 
 if TYPE_CHECKING:
@@ -78,6 +78,12 @@ def is_module_call(node: SelectionNode) -> bool:
     """Return True if a node is `_additional` and selects a field that calls a model, such as `generate`."""
     is_additional = isinstance(node, FieldNode) and node.name.value == "_additional"
     return is_additional and any(each.name.value in PAID_FIELDS for each in fields_of(node))
+
+
+def count_keys(query: FieldNode) -> list[tuple[str, str]]:
+    """Return the response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
+    metas = [each for each in fields_of(query) if each.name.value == "meta"]
+    return [(key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"]
 
 
 def with_selections(node: FieldNode, chosen: Iterable[SelectionNode]) -> FieldNode:

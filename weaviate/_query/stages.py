@@ -12,8 +12,8 @@ from weaviate._query.conditions import by_uuids, combined, with_enum_names
 from weaviate._query.default_vector import with_default_vectors
 from weaviate._query.distance_searches import with_whole_distance
 from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
-from weaviate._query.hybrid_depth import with_hybrid_depth
 from weaviate._query.look_ups import uuids_of
+from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
 from weaviate._query.workarounds.geo_filters import GeoFilter
@@ -23,7 +23,7 @@ from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.search_pages import AutocutPage, GroupPage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
-from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
+from weaviate._query.workarounds.vector_searches import BoostThreshold, CappedDistance, HybridAggregate, OpenDistance
 from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
@@ -46,6 +46,7 @@ if TYPE_CHECKING:
 FOR_EACH_CLASS = ForEachClass(
     # These workarounds only warn. They come first, so that they see the request as the user wrote it.
     BoostThreshold,
+    CappedDistance,
     HybridAggregate,
     HybridCount,
     ManyGroups,
@@ -75,7 +76,7 @@ FOR_EACH_CLASS = ForEachClass(
 )
 
 STAGES: tuple[Stage, ...] = (
-    with_hybrid_depth,
+    with_search_depth,
     FOR_EACH_CLASS,
     with_default_vectors,
     choose_api,  # answers by search messages, or passes the query on to GraphQL
@@ -85,7 +86,7 @@ STAGES: tuple[Stage, ...] = (
     post,
 )
 
-STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (with_hybrid_depth, FOR_EACH_CLASS, choose_api, post)
+STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (with_search_depth, FOR_EACH_CLASS, choose_api, post)
 """The stages for `Config(repairs=False)`. `FOR_EACH_CLASS` then skips the workarounds that are optional."""
 
 

@@ -176,9 +176,14 @@ class TypedGetQuery(
         properties: Sequence[str | Sized[A]] | None = None,
         *,
         search_operator: AnyDict | None = None,
+        depth: int | None = None,
     ) -> Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
-        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, the pages can repeat and skip objects.
+        """
+        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator, depth=depth)
 
     def with_hybrid(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         self,
@@ -444,9 +449,13 @@ class TypedAggregateQuery(
         properties: Sequence[str | Filterable[A]] | None = None,
         *,
         search_operator: AnyDict | None = None,
+        depth: int | None = None,
     ) -> Self:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
-        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        With `depth`, the query aggregates only the objects that you get by paging through the same search.
+        """
+        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator, depth=depth)
 
     def with_hybrid(
         self,

@@ -17,7 +17,7 @@ import orjson
 from graphql import GraphQLError
 
 from weaviate._query.api_choice import answer_by_messages
-from weaviate._query.hybrid_depth import answer_with_depth
+from weaviate._query.search_depth import answer_with_depth
 from weaviate._query.staged_query import INVALID_QUERY
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
@@ -116,7 +116,7 @@ class _Query:
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         try:
-            with_depth = self._with_depth(query, names) if "hybrid" in self.text else None
+            with_depth = self._with_depth(query, names) if "bm25" in self.text or "hybrid" in self.text else None
         except (QueryTypeError, QueryValueError) as error:
             return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         if with_depth is not None:
@@ -124,7 +124,7 @@ class _Query:
         return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
 
     def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
-        """Return the flow that answers a query with a hybrid search that sets `depth`, or None for other queries."""
+        """Return the flow that answers a query with a search that sets `depth`, or None for other queries."""
 
         def ask(roots: Sequence[SelectedField]) -> Flow[JsonObject]:
             return answer_by_messages(QueryDocument(document_of(roots)), names)

@@ -67,13 +67,16 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         properties: Sequence[str] | None = None,
         *,
         search_operator: SearchOperator | AnyDict | None = None,
+        depth: int | None = None,
     ) -> Self:
         """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`.
 
         The server's `Aggregate` has no bm25 argument, so `do` reads the class definition and sends the keywords as a
         filter. It raises `QueryValueError` or `ServerTooOldError` if no filter matches the same objects as the search.
+
+        With `depth`, the query aggregates only the objects that you get by paging through the same search.
         """
-        return self._set("bm25", searches.bm25_content(query, properties, search_operator))
+        return self._set_scored("bm25", searches.bm25_content(query, properties, search_operator, depth))
 
     def with_hybrid(
         self,
@@ -97,7 +100,7 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         given = self._search_options(options)
         # Without a depth, the server aggregates all results of both searches, and takes no fusion type.
         fusion = None if given.get("depth") is None else fusion_type
-        return self._set_hybrid(searches.hybrid_content(query, alpha, vector, properties, fusion, **given))
+        return self._set_scored("hybrid", searches.hybrid_content(query, alpha, vector, properties, fusion, **given))
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""

@@ -61,7 +61,6 @@ else:
 _OWN_CHECKS = {
     **{name: f"with_{name}" for name in ("after", "ask", "boost", "limit", "offset", "sort", "tenant", "where")},
     **{f"near{kind}": f"with_near_{kind.lower()}" for kind in ("Object", "Text", "Vector")},
-    "hybrid": "_set_hybrid",
     "mmr": "_set_mmr",
     "objectLimit": "with_object_limit",
 }
@@ -277,6 +276,8 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         if method is not None:
             method(value)
             return self
+        if name in searches.SCORED_SEARCHES:
+            return self._set_scored(name, value)
         if name in searches.SEARCHES:
             return self._set_search(name, searches.near_content(value, name))
         return self._set(name, value)
@@ -318,18 +319,19 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
             raise QueryAttributeError(f"the query already has {', '.join(present)}: it can't have {name} too")
         return self._set(name, content)
 
-    def _set_hybrid(self, content: Any) -> Self:
+    def _set_scored(self, name: str, content: Any) -> Self:
+        """Set the search "bm25" or "hybrid". Its content may have a `depth`, which the generated types lack."""
         if not is_mapping(content) or "depth" not in content:
-            return self._set("hybrid", content)
+            return self._set(name, content)
         search = {key: value for key, value in content.items() if key != "depth"}
         if content["depth"] is None:
-            return self._set("hybrid", search)
-        depth = searches.checked_depth(content["depth"])
+            return self._set(name, search)
+        depth = searches.checked_depth(content["depth"], name)
         # With a depth, the search is sent as a query for objects, also for an aggregate.
         checker = self._settings.checker
-        node = cast("ObjectValueNode", checker.argument(checker.tables.GET_ARGUMENTS, "hybrid", search))
+        node = cast("ObjectValueNode", checker.argument(checker.tables.GET_ARGUMENTS, name, search))
         entries = [(field.name.value, field.value) for field in node.fields]
-        self._arguments["hybrid"] = object_node([*entries, ("depth", int_node(depth))])
+        self._arguments[name] = object_node([*entries, ("depth", int_node(depth))])
         return self
 
     def _set_media(self, name: str, content: object, encode: bool, options: Mapping[str, Any]) -> Self:

@@ -91,13 +91,17 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         properties: Sequence[str] | None = None,
         *,
         search_operator: SearchOperator | AnyDict | None = None,
+        depth: int | None = None,
     ) -> Self:
         """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title.
 
         `search_operator` sets how many of the words must match: `{"operator": "And"}` or
         `{"operator": "Or", "minimumOrTokensMatch": 2}` (server 1.31 and later).
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, the pages can repeat and skip objects.
         """
-        return self._set("bm25", searches.bm25_content(query, properties, search_operator))
+        return self._set_scored("bm25", searches.bm25_content(query, properties, search_operator, depth))
 
     def with_hybrid(
         self,
@@ -118,7 +122,9 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`.
         """
         given = self._search_options(options)
-        return self._set_hybrid(searches.hybrid_content(query, alpha, vector, properties, fusion_type, **given))
+        return self._set_scored(
+            "hybrid", searches.hybrid_content(query, alpha, vector, properties, fusion_type, **given)
+        )
 
     def with_group_by(self, properties: Sequence[str], groups: int, objects_per_group: int) -> Self:
         """Group the results of a search by a property."""

@@ -194,13 +194,23 @@ def ask_content(content: Any) -> dict[str, Any]:
     return copy
 
 
+SCORED_SEARCHES = ("bm25", "hybrid")
+"""The searches that rank by a score, and that can have a `depth`."""
+
+
 def bm25_content(
-    query: str, properties: Sequence[str] | None, search_operator: SearchOperator | AnyDict | None = None
+    query: str,
+    properties: Sequence[str] | None,
+    search_operator: SearchOperator | AnyDict | None = None,
+    depth: int | None = None,
 ) -> dict[str, Any]:
     """Return the dict for the `bm25` argument of a query."""
     if query is None:  # pyright: ignore[reportUnnecessaryComparison]
         raise wrong_type(query, "str", "bm25.query")
-    return {"query": query, "properties": _names(properties), "searchOperator": search_operator}
+    content: dict[str, Any] = {"query": query, "properties": _names(properties), "searchOperator": search_operator}
+    if depth is not None:
+        content["depth"] = depth
+    return content
 
 
 class HybridFusion(str, Enum):
@@ -264,14 +274,16 @@ def hybrid_content(
     return content
 
 
-def checked_depth(depth: Any) -> int:
-    """Check that the `depth` of a hybrid search is a positive integer, and return it as an int.
+def checked_depth(depth: Any, search: str) -> int:
+    """Check that the `depth` of a hybrid or keyword search is a positive integer, and return it as an int.
 
     The depth is the number of results to rank. The client implements it, because servers have no such option.
     """
-    number = int(print_node(int_value(depth, "hybrid.depth")))
+    number = int(print_node(int_value(depth, f"{search}.depth")))
     if not 1 <= number < 2**31:
-        raise QueryValueError(f"hybrid.depth is {number}: it must be between 1 and the server's QUERY_MAXIMUM_RESULTS")
+        raise QueryValueError(
+            f"{search}.depth is {number}: it must be between 1 and the server's QUERY_MAXIMUM_RESULTS"
+        )
     return number
 
 

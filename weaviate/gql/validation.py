@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from graphql import GraphQLError, GraphQLSchema, Visitor, validate, value_from_ast_untyped, visit
 from graphql.language import (
@@ -41,7 +41,7 @@ from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.gql.document import VectorValueNode, argument_node, fields_of, object_node
-from weaviate.gql.searches import MESSAGE_ARGUMENTS
+from weaviate.gql.searches import MESSAGE_ARGUMENTS, SCORED_SEARCHES
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -107,7 +107,7 @@ class ServerClasses:
             return ["the server has no classes: create a class first"]
         shape, errors = document_shape(document), list[str]()
         if shape not in self._valid:
-            invalid = validate(self.schema, visit(document, _WithoutDepth()), _RULES)
+            invalid = validate(self.schema, without_depths(document), _RULES)
             found = [error.message for error in invalid if not _is_for_messages(error)]
             errors = [error for error in found if not is_about_addition(error, tables)]
         if not errors and len(self._valid) < _CACHE_SIZE:
@@ -171,19 +171,24 @@ def _is_for_messages(error: GraphQLError) -> bool:
     )
 
 
+def without_depths(document: DocumentNode) -> DocumentNode:
+    """Return a copy of a document without the `depth` of its searches, so that it has only the server's arguments."""
+    return cast("DocumentNode", visit(document, _WithoutDepth()))
+
+
 class _WithoutDepth(Visitor):
-    """Removes the `depth` of hybrid searches, which only this client knows.
+    """Removes the `depth` of hybrid and keyword searches, which only this client knows.
 
     An aggregate with a depth sends its search as a query for objects. So `fusionType` and `targets`, which the schema
     allows only in `Get`, are removed too.
     """
 
     def enter_argument(self, node: ArgumentNode, *_: object) -> object:
-        entries = _entries(node.value) if node.name.value == "hybrid" else {}
+        entries = _entries(node.value) if node.name.value in SCORED_SEARCHES else {}
         if "depth" not in entries:
             return self.SKIP
         kept = [(key, value) for key, value in entries.items() if key not in {"depth", "fusionType", "targets"}]
-        return argument_node("hybrid", object_node(kept))
+        return argument_node(node.name.value, object_node(kept))
 
 
 def document_shape(node: Any) -> tuple[Any, ...]:
@@ -271,7 +276,7 @@ def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str,
     for name in _steps(_entries(groups).get("path", groups))[:1]:
         if name not in _INTERNAL:
             yield "groupBy", name
-    for search in ("bm25", "hybrid"):
+    for search in SCORED_SEARCHES:
         entries = _entries(arguments.get(search))
         # Servers don't read the properties of a hybrid search without keywords, or in an aggregate without a depth.
         is_by_vector = "alpha" in entries and value_from_ast_untyped(entries["alpha"]) == 1

@@ -28,6 +28,7 @@ from weaviate.search.search_messages import (
     take_searches,
 )
 from weaviate.search.thresholds import (
+    DEFAULT_LIMIT,
     FIRST_STEP,
     FIRST_STEP_WITH_EMBEDDING,
     MOST_RESULTS,
@@ -47,9 +48,6 @@ if TYPE_CHECKING:
     from weaviate.search.module_calls import Hit
     from weaviate.search.rows import Row
     from weaviate.types import AnyDict, JsonObject
-
-_DEFAULT_LIMIT = 100
-"""The limit that GraphQL applies to a query without `limit`, `offset` and `autocut`."""
 
 _THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MOST_RESULTS)
 """The growing limits to try in a search for all objects within a distance.
@@ -131,7 +129,7 @@ class GetTranslation:
         if autocut is not None and autocut > 0:
             self._options["autocut"] = autocut
         self._offset = offset or 0
-        self._limits = [_DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 selects the server's default
+        self._limits = [DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 selects the server's default
         if self._asks_for_all:
             totals: Sequence[int] = _THRESHOLD_LIMITS
             if needs_embedding(self._arguments):

@@ -12,6 +12,9 @@ from weaviate.types import is_object
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+DEFAULT_LIMIT = 100
+"""The limit that GraphQL applies to a query without `limit`, `offset` and `autocut`."""
+
 MOST_RESULTS = 10_000
 """The default of the server's setting QUERY_MAXIMUM_RESULTS."""
 

@@ -179,6 +179,9 @@ def page(cursor):
     client.query.get(name(), "title").with_after(cursor).with_sort({"path": "year"}).with_limit(5).do()  # ! with sort
     client.query.get("Article", "title").with_after(cursor).with_offset(5).with_limit(5).do()  # ! with offset
     client.query.raw('{ Get { Article(after: "%s", limit: 5, offset: 5) { title } } }' % cursor)  # ! with offset
+## a depth
+client.query.get("Article", "title").with_bm25("tides", depth=0).do()  # ! bm25.depth is 0
+client.query.get("Article", "title").with_bm25("tides", depth=9).with_group_by(["title"], 2, 2).do()  # ! with groupBy
 ## a prompt
 client.query.get("Article", "title").with_generate(f"{ask()}: {{ titel }}").do()  # ! prompt: .* no property titel
 client.query.get(name(), "title").with_generate(single_prompt="Translate {txet}").do()  # ! no property txet
@@ -204,6 +207,10 @@ def search(a, b, c, **more):
     client.batch.delete_objects("Note", a, tenant=b)
 ## clauses that the client rewrites
 client.query.aggregate("Article").with_bm25("tides").with_meta_count().do()
+client.query.get("Article", "title").with_bm25("tides", depth=1000).with_offset(10).do()
+client.query.get("Article", "title").with_hybrid("tides", depth=number()).do()
+client.query.aggregate("Article").with_hybrid("tides", depth=100, fusion_type="rankedFusion").with_meta_count().do()
+client.query.aggregate("Article").with_bm25("tides", depth=1000).with_meta_count().do()
 client.query.aggregate("Article").with_near_vector([0.5], distance=0.3).with_meta_count().do()
 client.query.get("Article", "title").with_where(RECENT).and_where(TIDES).with_sort({"path": "year"}).do()
 client.query.get("Article", "title").with_where({"path": "title", "operator": "ContainsAny", "valueText": []}).do()

@@ -66,7 +66,7 @@ def test_a_filter_in_a_hybrid_aggregate():
     "change",
     [
         lambda query: query.with_where({"path": ["n"], "operator": "GreaterThan", "valueInt": 1}).with_limit(5),
-        lambda query: query.with_bm25("sort by offset").with_offset(5),
+        lambda query: query.with_bm25("sort by offset").with_offset(0),
         lambda query: query.with_sort({"path": ["n"], "order": "desc"}).with_limit(1),
         lambda query: query.with_additional("vector"),
     ],

@@ -15,7 +15,9 @@ from weaviate.connect.transport import Response
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.search.prepared_queries import prepared
 
-pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning", "ignore:.*autocut to each page")
+pytestmark = pytest.mark.filterwarnings(
+    "ignore::weaviate.local.ProductionWarning", "ignore:.*(autocut to|differently for) each page"
+)
 
 IDS = [str(uuid.UUID(int=number + 1)) for number in range(12)]
 WORDS = ["tide", "moon", "salt", "wave"]

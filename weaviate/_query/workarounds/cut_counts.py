@@ -21,7 +21,7 @@ class HybridCount(Workaround):
     """Warn if a hybrid aggregate without an object limit may have reached the server's default limit.
 
     Symptom: the server aggregates only the best 100 results of the keyword search and of the vector search.
-    Remedy: none without changing the request. The warning recommends a depth, which `hybrid_depth.py` implements.
+    Remedy: none without changing the request. The warning recommends a depth, which `search_depth.py` implements.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L61-L64
     """
 

@@ -1,4 +1,4 @@
-"""Warnings for searches whose pages can repeat or skip results. `hybrid_depth.py` warns about deep hybrid pages."""
+"""Warnings for searches whose pages can repeat or skip results. `search_depth.py` warns about deep hybrid pages."""
 
 from __future__ import annotations
 

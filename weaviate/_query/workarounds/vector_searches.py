@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import has_several_shards, section, vectors_by_name
+from weaviate._core.definitions import section
 from weaviate._query.class_request import HIDDEN, Workaround, rows_of
-from weaviate._query.conditions import listed
 from weaviate._query.look_ups import LookUpError
+from weaviate._query.short_rankings import searched_vectors, warn_if_capped
 from weaviate.gql.document import field_node
-from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
+from weaviate.search.thresholds import FIRST_STEP, MOST_RESULTS, asks_for_all, has_threshold, needs_embedding
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
@@ -20,8 +20,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _COUNT = f"{HIDDEN}count"
-_RESCORE_LIMIT = 350
-"""The default of `rq.rescoreLimit` for hfresh."""
 
 
 class BoostThreshold(Workaround):
@@ -52,7 +50,7 @@ class HybridAggregate(Workaround):
     """Warn about a hybrid aggregate that has a filter or names the properties to search.
 
     Symptom: the keyword part of the search ignores both the filter and the properties.
-    Remedy: none without changing the request. The warning recommends a depth, which `hybrid_depth.py` implements.
+    Remedy: none without changing the request. The warning recommends a depth, which `search_depth.py` implements.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L149
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/hybrid.go#L39-L43
     """
@@ -99,7 +97,7 @@ class OpenDistance(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         definition = yield from self.server.definition_if_known(fresh=True)
-        vectors = _searched_vectors(request, definition)
+        vectors = searched_vectors(request.arguments, definition)
         if vectors and all(vector.get("vectorIndexType") == "hnsw" for vector in vectors):
             return (yield from rows_of(request))
         count_field = field_node("meta", [field_node("count")], alias=_COUNT)
@@ -109,8 +107,8 @@ class OpenDistance(Workaround):
         count = yield from self._count(limited, rows)
         if count >= MOST_RESULTS:
             server_faults.OPEN_DISTANCE.warn(request.class_name, MOST_RESULTS)
-        elif self.server.has(server_faults.RESCORE_LIMIT):
-            _warn_if_capped(request, count, definition)
+        else:
+            yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
         return rows
 
     def _count(self, request: ClassRequest, rows: Rows) -> StageFlow[int]:
@@ -123,32 +121,29 @@ class OpenDistance(Workaround):
         return count
 
 
+class CappedDistance(Workaround):
+    """Warn if an hfresh index has cut off a search for all objects within a distance.
+
+    Symptom: the search returns fewer objects than its limit, although more are within the distance.
+    Remedy: none.
+    Cost: one lookup of the class definition, if there are 100 or more results.
+    """
+
+    name = "a search within a distance"
+    fault = server_faults.RESCORE_LIMIT
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"certainty", "distance"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        return asks_for_all(request.arguments)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        rows = yield from rows_of(request)
+        if rows and (count := request.offset + len(rows)) >= FIRST_STEP:
+            yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
+        return rows
+
+
 def _near(request: ClassRequest) -> JsonObject:
     search: JsonObject = next(value for name, value in request.arguments.items() if name.startswith("near"))
     return search
-
-
-def _searched_vectors(request: ClassRequest, definition: JsonObject) -> list[JsonObject]:
-    """Return the configuration of each vector that a search targets, with {} for a vector that the class lacks."""
-    near = _near(request)
-    vectors = vectors_by_name(definition)
-    targets = listed(near.get("targetVectors") or section(near, "targets").get("targetVectors")) or vectors
-    return [section(vectors, name) for name in targets]
-
-
-def _warn_if_capped(request: ClassRequest, count: int, definition: JsonObject) -> None:
-    """Warn if `count` suggests that the rescore limit of an hfresh index has cut off the search.
-
-    If the class definition is unknown, warn if `count` equals the default rescore limit.
-    """
-    limits = [
-        section(section(vector, "vectorIndexConfig"), "rq").get("rescoreLimit") or _RESCORE_LIMIT
-        for vector in _searched_vectors(request, definition)
-        if vector.get("vectorIndexType") == "hfresh"
-    ]
-    if not definition:
-        limits = [_RESCORE_LIMIT]
-    for limit in limits:
-        if count == limit or (count > limit and has_several_shards(definition)):
-            server_faults.RESCORE_LIMIT.warn(request.class_name, limit)
-            return

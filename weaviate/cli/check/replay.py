@@ -14,6 +14,7 @@ from graphql import GraphQLError
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit
 from weaviate._core.hints import did_you_mean
+from weaviate._query.search_depth import check_depths
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
@@ -24,6 +25,7 @@ from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
+from weaviate.gql.validation import without_depths
 from weaviate.gql.where import refuse_misspelled_keys
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
@@ -88,7 +90,7 @@ class Judge:
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]
         try:
-            refused = [] if is_introspection(document) else [*map(str, Translation(document).refusals())]
+            refused = [] if is_introspection(document) else _refusals(document)
         except GraphQLRequiredError as error:
             return [*sure, re.sub(r"^\w*[sS]tandIn\w*", "Get", str(error))], others
         except _ERRORS as error:
@@ -97,6 +99,12 @@ class Judge:
         # The schema says the same in other words, but nothing about the inside of an unknown class.
         is_explained = any(not ABOUT_STAND_IN.search(each) and not is_unknown_class({"message": each}) for each in sure)
         return sure, others if is_explained else [*others, *refused]
+
+
+def _refusals(document: DocumentNode) -> list[str]:
+    """Return the reasons why a query can't be sent. Raises the errors of the builders and of the translation."""
+    check_depths(document)
+    return [*map(str, Translation(without_depths(document)).refusals())]
 
 
 def _get(class_name: str, properties: str | Sequence[str] | None = None) -> GetBuilder:

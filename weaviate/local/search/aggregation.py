@@ -106,7 +106,9 @@ def _nearest(
     """Return (document number, distance) pairs for a vector search. Like the server, search only the first target."""
     check_targets(collection, near.targets)
     search = vector_search(near.with_first_target(), server, collection, tenant)
-    return search.run(collection.partition(tenant), allowed, limit)
+    found = search.run(collection.partition(tenant), allowed, limit)
+    server.store.faults += search.faults(len(found), allowed)
+    return found
 
 
 def _hybrid_documents(

@@ -7,6 +7,8 @@ from functools import cache
 from math import inf
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core import server_faults
+from weaviate._core.definitions import rescore_limit
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import parse as parse_beacon
@@ -154,6 +156,15 @@ class VectorSearch:
     def reaches(self, distance: float) -> bool:
         """Return True for a distance within the threshold."""
         return self.within is None or distance <= self.within + ROUNDING
+
+    def faults(self, count: int, allowed: AbstractSet[int] | None) -> list[str]:
+        """Return the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
+        if allowed is not None and len(allowed) < server_faults.HFRESH_EXACT_MATCHES:
+            return []
+        limits = [rescore_limit(self.collection.vector_indexes[name]) for name in self.names]
+        return [
+            server_faults.RESCORE_LIMIT.about(self.collection.name, each) for each in limits if each and count > each
+        ]
 
     def unlimited(self) -> VectorSearch:
         """Return the same search without its maximum distance."""

@@ -168,6 +168,8 @@ class ObjectSearch:
         # With a limit, the server applies the threshold after the limit, unless it combines several vectors.
         late = self.arguments.get("limit") is not None and len(search.names) == 1
         found = (search.unlimited() if late else search).run(self.partition, self.allowed, self.offset + limit)
+        reached = sum(search.reaches(distance) for _, distance in found) if search.within is not None else len(found)
+        self.server.store.faults += search.faults(reached, self.allowed)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
         if group_by is not None:
             rows = [self.document_row(document, distance=distance) for document, distance in found]
@@ -216,6 +218,7 @@ class ObjectSearch:
             whole = furthest is not None
             every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
             near = [(document, distance) for document, distance in every if search.reaches(distance)]
+            self.server.store.faults += search.faults(len(near[:depth]), self.allowed)
         scored: Found = []
         if hybrid.alpha < 1:
             scored = self.ranked(self.ranking(hybrid.text, argument, argument.get("bm25SearchOperator")), depth)

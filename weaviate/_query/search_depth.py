@@ -1,38 +1,43 @@
-"""The stage for `with_hybrid(..., depth=N)`, which makes pages, totals and facets come from the same ranking.
+"""The stage for the `depth` of hybrid and keyword searches, which gives pages, totals and facets the same ranking.
 
-Symptom: the server fuses only the best `max(100, limit)` results of the keyword search and of the vector search. That
-number ignores the offset, and the scores depend on it. So the pages end early, and pages with different limits overlap.
+Symptom: the ranking of these searches depends on the limit, so their pages repeat and skip objects. A hybrid search
+fuses only the best `max(100, limit)` results of its two parts. A keyword search adds the scores of only a few more
+candidates than offset plus limit for each property, and it cuts off equal scores before it sorts them.
 Remedy: the client implements the key `depth`, which the server does not know. A first request runs the search with
 `limit=depth`, and returns only uuids and scores. A second request reads or aggregates the objects by their uuids.
 Cost: each page repeats the search to the full depth, and usually needs the second request.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer_hybrid.go#L240-L253
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher_block.go#L249-L254
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from graphql import ObjectValueNode
+from graphql import NullValueNode, ObjectValueNode
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import section
 from weaviate._query.conditions import by_uuids, narrowed
 from weaviate._query.distance_searches import UUID, FailedRequestError, selecting, with_rows, without_queries
+from weaviate._query.query_nodes import count_keys
+from weaviate._query.short_rankings import warn_if_cut_short
 from weaviate._query.staged_query import INVALID_QUERY, answer_to
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.document import query_document
-from weaviate.gql.searches import SEARCHES, checked_depth
+from weaviate.gql.searches import SCORED_SEARCHES, SEARCHES, checked_depth
 from weaviate.search.argument_types import check_query
 from weaviate.search.fields import SelectedField, Selection, entries, node_of, selected_fields
-from weaviate.search.thresholds import MOST_RESULTS
+from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS
 from weaviate.types import is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
-    from graphql import FieldNode
+    from graphql import DocumentNode, FieldNode, ValueNode
 
     from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.types import JsonObject
@@ -40,10 +45,10 @@ if TYPE_CHECKING:
 Ask: TypeAlias = "Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]"
 """A function that sends the document with the given root fields, and returns its answer."""
 
-_REASON = "a hybrid search with a depth"
+CheckEnd: TypeAlias = "Callable[[SelectedField, int], StageFlow[None]]"
+"""A function that gets a search and its number of results, and warns if the server may have left others out."""
 
-_DEFAULT_LIMIT = 100
-"""The size of a page without a limit. It is the same as in other queries."""
+_REASON = "a search with a depth"
 
 _ADDITIONAL = "_additional"
 _ID = SelectedField("id", "id", {}, None)
@@ -55,33 +60,32 @@ _SEARCH_VALUES = frozenset({"certainty", "distance", "explainScore", "id", "quer
 
 _CONFLICTS = {
     "after": "a cursor can't be combined with a search. Use with_offset",
-    "bm25": "a query can have only one search",
     "group": "the server can't merge the objects of a given ranking",
     "groupBy": "the server can't group a given ranking. Leave depth out, and set with_limit to the objects to group",
     "mmr": "MMR chooses among the results of one request. Leave depth out, and set with_limit to the candidates",
     "sort": "the results are in the order of their scores",
-    **dict.fromkeys(SEARCHES, "a query can have only one search"),
+    **dict.fromkeys((*SCORED_SEARCHES, *SEARCHES), "a query can have only one search"),
 }
 """The arguments of `Get` that can't be combined with a depth, each with the reason."""
 
 
-def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
-    """Answer a query that has a hybrid search with a depth. For any other query, return None.
+def with_search_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
+    """Answer a query that has a hybrid or keyword search with a depth. For any other query, return None.
 
-    Also warn if a hybrid search without a depth asks for a page beyond the results that the server ranks. This stage
-    comes first, so that the workarounds for filters apply to both of its requests.
+    Also warn if such a search without a depth asks for a page that may not continue the previous page. This stage comes
+    first, so that the workarounds for filters apply to both of its requests.
     """
     text = query.written_text
-    if text is not None and not ("hybrid" in text and ("depth" in text or "offset" in text)):
+    if text is not None and not (("bm25" in text or "hybrid" in text) and ("depth" in text or "offset" in text)):
         return None
     try:
         has_depth = False
         for _, node in query.classes():
-            keys = _hybrid_keys(node)
-            if "depth" in keys:
-                has_depth = True
-            elif keys:
-                _warn_of_deep_page(node)
+            for argument in node.arguments or ():
+                if argument.name.value == "offset":
+                    _warn_of_page(node)
+                elif argument.name.value in SCORED_SEARCHES and _has_depth(argument.value):
+                    has_depth = True
         if not has_depth:
             return None
         roots = selected_fields(query_document(*query.roots()), {}, None).fields
@@ -91,40 +95,78 @@ def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
     def ask(changed: Sequence[SelectedField]) -> StageFlow[JsonObject]:
         return answer_to(query.with_roots([node_of(root) for root in changed], _REASON))
 
-    return answer_with_depth(roots, ask)
+    return answer_with_depth(roots, ask, partial(warn_if_cut_short, query))
 
 
-def _hybrid_keys(node: FieldNode) -> list[str]:
-    """Return the keys of the argument `hybrid` in the query for a class."""
-    for argument in node.arguments or ():
-        if argument.name.value == "hybrid" and isinstance(argument.value, ObjectValueNode):
-            return [each.name.value for each in argument.value.fields]
-    return []
+def _has_depth(search: ValueNode) -> bool:
+    for each in search.fields if isinstance(search, ObjectValueNode) else ():
+        if each.name.value == "depth":
+            return not isinstance(each.value, NullValueNode)
+    return False
 
 
-def _warn_of_deep_page(node: FieldNode) -> None:
-    """Warn if the page of a hybrid search ends after the results that the server ranks for it."""
-    page = entries([each for each in node.arguments or () if each.name.value in {"limit", "offset"}], {})
+def _warn_of_page(node: FieldNode) -> None:
+    """Warn if the page of a search without a depth may come from another ranking than the first page."""
+    arguments = {each.name.value: each for each in node.arguments or ()}
+    searches = arguments.keys() & SCORED_SEARCHES
+    if not searches or any(_has_depth(arguments[name].value) for name in searches):
+        return
+    page = entries([arguments[name] for name in arguments.keys() & {"autocut", "limit", "offset"}], {})
     offset = page.get("offset")
     limit = page.get("limit", 1)
-    if type(offset) is int and type(limit) is int and offset > 0 and offset + limit > server_faults.HYBRID_RESULTS:
+    if type(offset) is not int or type(limit) is not int or offset <= 0:
+        return
+    if "bm25" in searches:
+        if not page.get("autocut") and "groupBy" not in arguments:  # these pages have their own warnings
+            server_faults.KEYWORD_PAGE.warn(node.name.value)
+    elif offset + limit > server_faults.HYBRID_RESULTS:
         server_faults.HYBRID_PAGE.warn(node.name.value)
 
 
-def answer_with_depth(roots: Sequence[SelectedField], ask: Ask) -> StageFlow[JsonObject] | None:
-    """Return the flow that answers a document, or None if no hybrid search in the document has a depth.
+def answer_with_depth(
+    roots: Sequence[SelectedField], ask: Ask, check_end: CheckEnd | None = None
+) -> StageFlow[JsonObject] | None:
+    """Return the flow that answers a document, or None if no search in the document has a depth.
 
     `roots` are the root fields of the document, and `ask` sends the requests. Raises `QueryValueError` or
     `QueryTypeError` for an invalid depth, or for an argument that can't be combined with a depth.
     """
-    queries = [(root, field) for root in roots if root.name in {"Aggregate", "Get"} for field in root.fields]
-    searches = [_DepthSearch(root, field, ask) for root, field in queries if _has_depth(field)]
+    searches = [_DepthSearch(root, field, name, ask, check_end) for root, field, name in _checked_searches(roots)]
     return _answer(roots, searches, ask) if searches else None
 
 
-def _has_depth(query: SelectedField) -> bool:
-    hybrid = query.arguments.get("hybrid")
-    return is_object(hybrid) and hybrid.get("depth") is not None
+def check_depths(document: DocumentNode) -> None:
+    """Raise the errors of `answer_with_depth` for a document, without sending anything."""
+    _checked_searches(selected_fields(document, {}, None).of_any().fields)
+
+
+def _checked_searches(roots: Sequence[SelectedField]) -> list[tuple[SelectedField, SelectedField, str]]:
+    """Check each search that has a depth, and return its root field, its class field and the name of its argument."""
+    queries = [(root, field) for root in roots if root.name in {"Aggregate", "Get"} for field in root.fields]
+    searches = [
+        (root, field, name)
+        for root, field in queries
+        for name in SCORED_SEARCHES
+        if is_object(search := field.arguments.get(name)) and search.get("depth") is not None
+    ]
+    for root, field, name in searches:
+        checked_depth(field.arguments[name]["depth"], name)
+        check_query(root.name, field)
+        _check_arguments(root.name, field, name)
+    return searches
+
+
+def _check_arguments(root_name: str, field: SelectedField, search: str) -> None:
+    arguments = {name: value for name, value in field.arguments.items() if value is not None and name != search}
+    conflicts = arguments.keys() & _CONFLICTS.keys()
+    if root_name == "Aggregate":
+        conflicts.discard("groupBy")
+    if conflicts:
+        name = min(conflicts)
+        raise QueryValueError(f"a {search} search with depth can't be combined with {name}: {_CONFLICTS[name]}")
+    for name, minimum in ("limit", 1), ("objectLimit", 1), ("offset", 0):
+        if arguments.get(name, minimum) < minimum:
+            raise QueryValueError(f"{name} is {arguments[name]}: it must be at least {minimum}")
 
 
 def _answer(roots: Sequence[SelectedField], searches: Sequence[_DepthSearch], ask: Ask) -> StageFlow[JsonObject]:
@@ -143,28 +185,19 @@ def _answer(roots: Sequence[SelectedField], searches: Sequence[_DepthSearch], as
 
 
 class _DepthSearch:
-    """The query for one class, in `Get` or `Aggregate`, whose hybrid search has a depth."""
+    """The query for one class, in `Get` or `Aggregate`, whose search has a depth. `name` is "bm25" or "hybrid"."""
 
-    def __init__(self, root: SelectedField, field: SelectedField, ask: Ask) -> None:
+    def __init__(
+        self, root: SelectedField, field: SelectedField, name: str, ask: Ask, check_end: CheckEnd | None
+    ) -> None:
         self.root = root
         self.field = field
+        self._name = name
         self._ask = ask
-        self._hybrid = dict(field.arguments["hybrid"])
-        self._depth = checked_depth(self._hybrid.pop("depth"))
-        self._arguments = {name: value for name, value in field.arguments.items() if value is not None}
-        check_query(root.name, field)
-        self._check_arguments()
-
-    def _check_arguments(self) -> None:
-        conflicts = self._arguments.keys() & _CONFLICTS.keys()
-        if self.root.name == "Aggregate":
-            conflicts.discard("groupBy")
-        if conflicts:
-            name = min(conflicts)
-            raise QueryValueError(f"a hybrid search with depth can't be combined with {name}: {_CONFLICTS[name]}")
-        for name, minimum in ("limit", 1), ("objectLimit", 1), ("offset", 0):
-            if self._arguments.get(name, minimum) < minimum:
-                raise QueryValueError(f"{name} is {self._arguments[name]}: it must be at least {minimum}")
+        self._check_end = check_end
+        self._search = dict(field.arguments[name])
+        self._depth: int = self._search.pop("depth")
+        self._arguments = {key: value for key, value in field.arguments.items() if value is not None and key != name}
 
     def rows(self) -> StageFlow[list[JsonObject]]:
         """Return the objects of the page, or the results of the aggregate. Raises `FailedRequestError`."""
@@ -174,9 +207,9 @@ class _DepthSearch:
         """Run the search, take the requested page from its ranking, and fetch the objects of that page."""
         selection = _PageSelection(self.field)
         arguments = {name: value for name, value in self._arguments.items() if name != "offset"}
-        ranking = yield from self._ranking(arguments, selection.search_values)
         offset = self._arguments.get("offset", 0)
-        hits = ranking[offset : offset + self._arguments.get("limit", _DEFAULT_LIMIT)]
+        end = offset + self._arguments.get("limit", DEFAULT_LIMIT)
+        hits = (yield from self._ranking(arguments, selection.search_values, end))[offset:]
         if not hits or not selection.needs_objects:
             return selection.rows_of_hits(hits)
         # The user's filter is sent again. An object that has changed since the search may no longer match it.
@@ -187,29 +220,32 @@ class _DepthSearch:
 
     def _aggregate(self) -> StageFlow[list[JsonObject]]:
         """Run the search, and aggregate the objects in its ranking."""
-        ranking = yield from self._ranking(self._arguments_named("tenant", "where"), ())
-        uuids = [hit["id"] for hit in ranking[: self._arguments.get("objectLimit")]]
-        arguments = {name: value for name, value in self._arguments.items() if name not in {"hybrid", "objectLimit"}}
+        end = self._arguments.get("objectLimit", self._depth)
+        ranking = yield from self._ranking(self._arguments_named("tenant", "where"), (), end)
+        uuids = [hit["id"] for hit in ranking]
+        arguments = {name: value for name, value in self._arguments.items() if name != "objectLimit"}
         query = replace(self.field, arguments={**arguments, "where": by_uuids(uuids)})
         rows = yield from self._send("Aggregate", query)
         _cap_counts(rows, query, len(uuids))
         return rows
 
-    def _ranking(self, arguments: JsonObject, values: Iterable[SelectedField]) -> StageFlow[list[JsonObject]]:
-        """Run the search to its full depth, and return the `_additional` of each result, best first.
+    def _ranking(self, arguments: JsonObject, values: Iterable[SelectedField], end: int) -> StageFlow[list[JsonObject]]:
+        """Run the search to its full depth, and return the `_additional` of the best `end` results, best first.
 
         Each `_additional` has the id, the score and the fields in `values`.
         """
         selected = {each.name: each for each in (_ID, _SCORE, *values)}
         additional = SelectedField(_ADDITIONAL, _ADDITIONAL, {}, Selection(tuple(selected.values())))
-        search = replace(self.field, arguments={**arguments, "hybrid": self._hybrid, "limit": self._depth})
+        search = replace(self.field, arguments={**arguments, self._name: self._search, "limit": self._depth})
         rows = yield from self._send("Get", selecting(search, [additional]))
-        # A keyword search silently stops at the server's maximum. A search with a vector part fails instead.
-        if len(rows) == MOST_RESULTS < self._depth:
+        # A hybrid search with only keywords silently stops at the server's maximum. Other searches fail instead.
+        if self._name == "hybrid" and len(rows) == MOST_RESULTS < self._depth:
             Warnings.depth_cut_off(self._depth, MOST_RESULTS)
+        elif self._check_end is not None and len(rows) < min(end, self._depth):
+            yield from self._check_end(search, len(rows))
         # Servers order equal scores differently from version to version, and 1.24 from request to request:
         # https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/traverser/hybrid/hybrid_fusion.go#L149-L155
-        ranking = sorted((row[_ADDITIONAL] for row in rows), key=lambda hit: (-float(hit["score"]), hit["id"]))
+        ranking = sorted((row[_ADDITIONAL] for row in rows), key=lambda hit: (-float(hit["score"]), hit["id"]))[:end]
         # The server returns the profile only in the first row. Copy it to every hit, because any hit can start a page.
         if rows and "queryProfile" in selected:
             profile = rows[0][_ADDITIONAL]["queryProfile"]
@@ -235,8 +271,7 @@ def _cap_counts(rows: Sequence[JsonObject], query: SelectedField, most: int) -> 
 
     The server may count too many objects: see `server_faults.COUNT_BY_UUIDS`.
     """
-    metas = [field for field in query.fields if field.name == "meta"]
-    places = [(meta.key, field.key) for meta in metas for field in meta.fields if field.name == "count"]
+    places = count_keys(node_of(replace(query, arguments={})))
     for row in rows:
         for meta, count in places:
             if (section(row, meta).get(count) or 0) > most:

@@ -1,4 +1,4 @@
-"""The requests of a hybrid search with a depth, and the warnings for pages and counts that a server cuts."""
+"""The requests of a search with a depth, and the warnings for pages and counts that a server cuts."""
 
 import httpx
 import pytest
@@ -99,6 +99,7 @@ def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
     answer = count.with_hybrid(**SEARCH, fusion_type="rankedFusion", depth=10).do()
 
     assert answer["data"]["Aggregate"]["Ticket"] == [{"meta": {"count": 1}}]
+    assert client.query.get("Ticket", ["subject"]).with_bm25("printer", depth=10).do()["data"]["Get"]["Ticket"]
     with pytest.raises(QueryValueError, match="has no property subjekt"):
         count.with_hybrid(**SEARCH, properties=["subjekt"], depth=10).do()
 
@@ -135,6 +136,38 @@ def test_a_depth_that_the_server_has_cut_in_silence_warns():
 
     with pytest.warns(UserWarning, match="has the depth 20,000, but the server returned only 10,000"):
         client.query.get("Ticket").with_additional("id").with_hybrid("printer", alpha=0, depth=20_000).do()
+
+
+def test_a_keyword_search_is_sent_to_its_depth_for_every_page():
+    client, server = client_of(hits((3, "0.9"), (2, "0.5"), (1, "0.5")), objects(2))
+
+    answer = client.query.get("Ticket", ["n"]).with_bm25("printer", depth=500).with_offset(2).with_limit(5).do()
+
+    search, _ = (request.read().decode().replace('\\"', "") for request in server.requests)
+    assert answer == {"data": {"Get": {"Ticket": [{"n": 2}]}}}
+    assert "Ticket(limit:500 bm25:{query:printer})" in search
+
+
+def test_a_later_keyword_page_without_a_depth_warns_and_names_it(client):
+    query = client.query.get("Ticket", ["n"]).with_bm25("printer").with_limit(10)
+    query.with_offset(0).do()
+
+    for send in query.with_offset(10).do, lambda: client.with_options(repairs=False).query.raw(query.build()):
+        with pytest.warns(UserWarning, match=r"with_bm25\(\.\.\., depth=1000\)"):
+            assert len(send()["data"]["Get"]["Ticket"]) == 10
+
+
+def test_the_depth_of_a_keyword_search_is_checked_like_that_of_a_hybrid_search(client):
+    query = client.query.get("Ticket", ["n"])
+    with_depth = query.copy().with_bm25("printer", depth=5)
+
+    assert query.copy().with_bm25("printer", depth=None).build() == query.copy().with_bm25("printer").build()
+    assert query.copy().with_argument("bm25", {"query": "printer", "depth": 5}).build() == with_depth.build()
+    assert len(client.query.raw(with_depth.build())["data"]["Get"]["Ticket"]) == 5
+    with pytest.raises(QueryValueError, match=r"bm25\.depth is 0"):
+        query.with_bm25("printer", depth=0)
+    with pytest.raises(QueryValueError, match="depth can't be combined with groupBy"):
+        with_depth.with_group_by(["status"], 2, 2).do()
 
 
 def test_a_hybrid_aggregate_warns_unless_its_count_shows_that_nothing_was_cut(client):

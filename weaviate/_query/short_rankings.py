@@ -1,0 +1,87 @@
+"""Warnings for searches that return fewer results than their limit, although more objects match."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import (
+    DEFAULT_RESCORE_LIMIT,
+    has_several_shards,
+    rescore_limit,
+    section,
+    vectors_by_name,
+)
+from weaviate._query.conditions import listed, no_object
+from weaviate._query.look_ups import UUID, LookUpError, LookUps
+from weaviate._server.error_texts import lower_limit
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.search.fields import SelectedField
+    from weaviate.types import JsonObject
+
+
+def warn_if_cut_short(query: StagedQuery, search: SelectedField, count: int) -> StageFlow[None]:
+    """Warn if the server may have cut off the ranking of a search with a depth, which has only `count` results."""
+    hybrid = section(search.arguments, "hybrid")
+    # A keyword search fails if the server can't rank that many results. A small ranking is not worth a lookup.
+    if not hybrid or count < server_faults.HYBRID_RESULTS:
+        return
+    server = LookUps(query, "Get", search.name, search.arguments.get("tenant"))
+    server.reason = "the end of a ranking"
+    if hybrid.get("alpha") == 0:
+        if (yield from _is_maximum(server, count)):
+            Warnings.depth_cut_off(search.arguments["limit"], count)
+    else:
+        yield from warn_if_capped(server, search.name, search.arguments, count)
+
+
+def _is_maximum(server: LookUps, count: int) -> StageFlow[bool]:
+    """Return True if `count` is the server's QUERY_MAXIMUM_RESULTS, at which the keywords of a hybrid search stop.
+
+    The server does not report that setting, but it rejects a higher limit in a query that finds nothing.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L513
+    """
+    try:
+        yield from server.rows(UUID, where=no_object(), limit=count + 1)
+    except LookUpError as error:
+        return lower_limit(count + 1, error) is not None
+    return False
+
+
+def searched_vectors(arguments: Mapping[str, Any], definition: JsonObject) -> list[JsonObject]:
+    """Return the configuration of each vector that a search targets, with {} for a vector that the class lacks."""
+    search = next(value for name, value in arguments.items() if name.startswith(("hybrid", "near")))
+    vectors = vectors_by_name(definition)
+    targets = listed(search.get("targetVectors") or section(search, "targets").get("targetVectors")) or vectors
+    return [section(vectors, name) for name in targets]
+
+
+def warn_if_capped(server: LookUps, class_name: str, arguments: Mapping[str, Any], count: int) -> StageFlow[None]:
+    """Warn if `count` results suggest that the rescore limit of an hfresh index has cut off a vector or hybrid search.
+
+    If the class definition is unknown, warn if `count` equals the default rescore limit.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hfresh/search.go#L41-L68
+    """
+    # Local mode knows whether the bug would affect the data, and emits its own warning.
+    if not count or not server.has(server_faults.RESCORE_LIMIT) or server.connection.is_in_process:
+        return
+    definition = yield from server.definition_if_known()
+    if definition:
+        limits = [limit for vector in searched_vectors(arguments, definition) if (limit := rescore_limit(vector))]
+        may_be_above = "hybrid" in arguments or has_several_shards(definition)
+        reached = [limit for limit in limits if count == limit or (count > limit and may_be_above)]
+    else:
+        reached = [count] if count == DEFAULT_RESCORE_LIMIT else []
+    if not reached:
+        return
+    if (where := arguments.get("where")) is not None:
+        with suppress(LookUpError):
+            if (yield from server.count(where)) < server_faults.HFRESH_EXACT_MATCHES:
+                return
+    server_faults.RESCORE_LIMIT.warn(class_name, reached[0])
