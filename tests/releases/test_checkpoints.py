@@ -1,4 +1,4 @@
-"""A migration that the code of version 0.3.0 or 0.4.0 began is finished, wherever that was interrupted."""
+"""A migration that the code of a released version began is finished, wherever that was interrupted."""
 
 import io
 import os
@@ -16,7 +16,7 @@ from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
 
-COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5"}
+COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168"}
 PROGRAM = """
 import sys
 from itertools import count
@@ -36,8 +36,8 @@ for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("
 """
 
 
-def interrupt(folder, version, step):
-    """Write a local file for every write, or every few, of each kind of migration."""
+def run_release(folder, version, program, *arguments):
+    """Run a program with the code of a release, in a folder."""
     command = ["git", "archive", "--format=zip", COMMITS[version], "weaviate", "generated", "tests/unit/migration"]
     archive = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, check=False)
     if archive.returncode:
@@ -45,8 +45,13 @@ def interrupt(folder, version, step):
     zipfile.ZipFile(io.BytesIO(archive.stdout)).extractall(folder)
     if not hasattr(os, "register_at_fork"):
         pytest.skip("version 0.3.0 can't open files on Windows")
-    program = [sys.executable, "-c", PROGRAM, version, str(step)]
-    subprocess.run(program, cwd=folder, env=os.environ | {"PYTHONPATH": "generated"}, check=True)
+    command = [sys.executable, "-c", program, version, *arguments]
+    subprocess.run(command, cwd=folder, env=os.environ | {"PYTHONPATH": "generated"}, check=True)
+
+
+def interrupt(folder, version, step):
+    """Write a local file for every write, or every few, of each kind of migration."""
+    run_release(folder, version, PROGRAM, str(step))
     return folder
 
 
@@ -146,6 +151,26 @@ def test_a_class_that_replaced_a_refill_of_0_4_0_keeps_its_writes_and_gets_the_o
 
         assert objects(client, tenant="a") == CONVERTED | {ONE: ({"words": 7}, [7.0])}
         assert class_names(client) == ["Article"]
+
+
+def test_a_run_of_0_6_0_that_guessed_the_new_name_of_a_vector_is_finished(tmp_path):
+    wanted = {"class": "Article", "vectorConfig": {"content": {"vectorizer": {"none": {}}}}}
+    program = f"""
+import sys, weaviate
+
+assert weaviate.__version__ == sys.argv[1]
+with weaviate.Client(path="begun.db") as client:
+    client.schema.create_class({{"class": "Article", "vectorizer": "none"}})
+    client.data_object.create({{}}, "Article", {ONE!r}, [7])
+    client.schema.apply({wanted}, switch=False)
+"""
+    run_release(tmp_path, "0.6.0", program)
+
+    with weaviate.Client(path=tmp_path / "begun.db") as client:
+        assert "continue the unfinished copy" in str(client.schema.apply(wanted))
+
+        (item,) = client.data_object.iterate("Article", include=["vector"])
+        assert (item["vectors"], class_names(client)) == ({"content": [7.0]}, ["Article_v2"])
 
 
 def test_its_copy_follows_a_delete(interrupted, tmp_path):

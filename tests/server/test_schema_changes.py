@@ -122,6 +122,75 @@ def test_a_definition_that_the_server_refuses_leaves_nothing_behind(client, name
     assert classes_like(client, name) == [name]
 
 
+def compressed(kind, index="hnsw"):
+    return {"vectorIndexType": index, "vectorIndexConfig": {kind: {"enabled": True}}}
+
+
+def change(title, earlier, later, since="1.24", **options):
+    return pytest.param(earlier, later, options, id=title, marks=pytest.mark.since(since))
+
+
+UNNAMED = {"vectorizer": "none"}
+HEADING = {"vectorConfig": {"heading": OWN_VECTOR}}
+DEFAULT = {"vectorConfig": {"default": OWN_VECTOR}}
+TUNED = {"vectorIndexConfig": {"ef": 77}}
+TEXT = {"properties": typed(value="text")}
+
+
+def settings_of(client, name):
+    """Return the definition of a class without what a migration may change: its name, marks, and order."""
+    definition = client.schema.get(name)
+    definition["invertedIndexConfig"]["stopwords"].pop("removals")
+    properties = {item["name"]: item for item in definition["properties"] or ()}
+    return definition | {"class": None, "properties": properties}
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "options"),
+    [
+        change("a named vector beside a vectorizer", UNNAMED, UNNAMED | HEADING, "1.31"),
+        change("a named vector beside index settings", TUNED, TUNED | HEADING, "1.31"),
+        change("an unnamed vector beside a named one", HEADING, UNNAMED | HEADING, "1.31"),
+        change("empty index settings", HEADING, HEADING | {"vectorIndexConfig": {}}),
+        change("a second named vector", HEADING, {"vectorConfig": {"heading": OWN_VECTOR, "body": {}}}),
+        change("the name default", UNNAMED, DEFAULT),
+        change("no name for default", DEFAULT, UNNAMED),
+        change("a renamed vector", UNNAMED, HEADING, rename={"vector": "heading"}),
+        change("a replaced vector", HEADING, UNNAMED, drop=["heading"]),
+        change("another compression", compressed("bq"), compressed("sq"), "1.30"),
+        change("another index", compressed("bq"), compressed("bq", "flat")),
+        change("text to int", TEXT, {"properties": typed(value="int")}),
+        change("int to text", {"properties": typed(value="int")}, TEXT),
+        change("a renamed property", TEXT, {"properties": typed(note="text")}, rename={"value": "note"}),
+        change("a new property", TEXT, {"properties": typed(value="text", day="date", tags="text[]")}),
+    ],
+)
+def test_a_schema_gives_the_same_class_on_an_empty_server_as_after_an_earlier_one(
+    client, name, earlier, later, options
+):
+    def apply_later(name):
+        rename = {f"{name}.{old}": new for old, new in options.get("rename", {}).items()}
+        drop = [f"{name}.{old}" for old in options.get("drop", ())]
+        client.schema.apply({"class": name, **later}, rename=rename, drop=drop)
+        return settings_of(client, name)
+
+    client.schema.apply({"class": name, **earlier})
+
+    assert apply_later(name) == apply_later(f"{name}New")
+
+
+@pytest.mark.only("1.24", "1.30")
+@pytest.mark.parametrize("exists", [False, True])
+def test_an_old_server_gets_no_class_with_both_kinds_of_vectors(client, name, exists):
+    if exists:
+        client.schema.apply({"class": name, **UNNAMED})
+
+    with pytest.raises(MigrationError, match="nothing was changed.*move them into vectorConfig"):
+        client.schema.apply({"class": name, **UNNAMED, **HEADING})
+
+    assert classes_like(client, name) == [name] * exists
+
+
 def test_the_vector_gets_a_name_and_then_another_index(client, name):
     client.schema.create_class({"class": name, "vectorIndexConfig": {"distance": "dot"}})
     client.data_object.create({}, name, ONE, [1.0, 2.0])

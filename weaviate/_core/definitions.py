@@ -197,13 +197,17 @@ def module_settings(vector: JsonObject) -> JsonObject:
     return section(section(vector, "vectorizer"), module_of(vector))
 
 
+def has_both_kinds(vectors: Collection[str]) -> bool:
+    """Return True if these names of vectors include the unnamed vector and a named one."""
+    return UNNAMED in vectors and len(vectors) > 1
+
+
 def without_named_vectors(definition: JsonObject) -> JsonObject:
     """Return a class without its named vectors if it also has an unnamed vector, else return it unchanged.
 
     Servers reject a new class that has both kinds.
     """
-    has_both = definition.get("vectorConfig") and definition.get("vectorIndexType")
-    return omit(definition, "vectorConfig") if has_both else definition
+    return omit(definition, "vectorConfig") if has_both_kinds(vectors_by_name(definition)) else definition
 
 
 def creatable(definition: JsonObject) -> JsonObject:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
+    VECTOR_KEYS,
     omit,
     properties_by_name,
     reference_targets,
@@ -38,7 +39,8 @@ if TYPE_CHECKING:
 
 def create_without_references(wanted: JsonObject) -> Flow[None]:
     """Create a class without its cross-reference properties, whose target classes may not exist yet."""
-    definition = without_properties(omit(wanted, "vectorConfig"), reference_targets(wanted))
+    unset = [key for key in VECTOR_KEYS if not wanted.get(key)]  # to servers, even `{}` asks for an unnamed vector
+    definition = without_properties(omit(wanted, "vectorConfig", *unset), reference_targets(wanted))
     if vectors := section(wanted, "vectorConfig"):
         definition["vectorConfig"] = {name: NEW_VECTOR | vector for name, vector in vectors.items()}
     yield from schema_calls.create_class(definition)

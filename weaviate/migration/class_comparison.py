@@ -14,6 +14,7 @@ from weaviate._core.definitions import (
     STOPWORDS,
     UNNAMED,
     VECTOR_KEYS,
+    has_both_kinds,
     has_tenants,
     module_of,
     module_settings,
@@ -25,11 +26,12 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import with_marks
 from weaviate.migration.migration_plan import SchemaChange
-from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, has_path
+from weaviate.migration.renames import may_move, rename_hints, successors, unclear_move, wrong_renames
+from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, vector_path, vector_title
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
+    from collections.abc import Callable, Collection, Iterator, Mapping
 
     from weaviate.migration.migration_plan import Cost
     from weaviate.types import JsonObject
@@ -38,6 +40,8 @@ _Path: TypeAlias = tuple[str, ...]
 _CostOf: TypeAlias = "Callable[[_Path, Any, Any], Cost]"
 
 NEW_VECTOR: JsonObject = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+
+_FIRST_WITH_ADDED_VECTORS = (1, 31)
 
 _INDEX_FLAGS = frozenset({"indexNullState", "indexPropertyLength", "indexTimestamps"})
 _OPTIONAL = (
@@ -80,7 +84,7 @@ class ClassDifference:
     """The result of comparing a wanted class with a stored class.
 
     `definition` is the stored class with all changes applied. `kept_vectors` maps the new name of each vector whose
-    values are copied to its old name.
+    values are copied to its old name. `hints` point out the changes that may be meant as renames.
     """
 
     changes: tuple[SchemaChange, ...]
@@ -88,6 +92,7 @@ class ClassDifference:
     definition: JsonObject
     kept_vectors: dict[str, str]
     mismatches: tuple[Mismatch, ...]
+    hints: tuple[str, ...]
 
     def taking(self, *costs: Cost) -> list[str]:
         """Return the descriptions of the changes that have one of these costs, such as "copy"."""
@@ -110,6 +115,15 @@ def mismatches(expected: JsonObject, stored: JsonObject) -> tuple[Mismatch, ...]
     return compare_class(WantedClass(expected, {}), stored, ()).mismatches
 
 
+def vector_obstacles(vectors: Collection[str], version: tuple[int, ...]) -> Iterator[str]:
+    """Yield an obstacle if a server of this version can't have a class with the vectors of these names."""
+    if has_both_kinds(vectors) and version < _FIRST_WITH_ADDED_VECTORS:
+        yield (
+            "before Weaviate 1.31, a class with named vectors can't have vectorizer, vectorIndexType or "
+            "vectorIndexConfig: move them into vectorConfig"
+        )
+
+
 class _ClassComparer:
     """Merges a wanted class into a stored class, and records each change with its cost."""
 
@@ -121,6 +135,7 @@ class _ClassComparer:
         self._version = version
         self._changes: list[SchemaChange] = []
         self._obstacles: list[str] = []
+        self._hints: list[str] = []
         self._kept_vectors: dict[str, str] = {}
         self._modules_with_new_input: set[str] = set()
 
@@ -129,7 +144,7 @@ class _ClassComparer:
         wanted = with_marks(self._wanted.definition, ())
         if stored.get("vectorizer") in section(wanted, "moduleConfig") and not wanted.get("vectorConfig"):
             wanted = {"vectorizer": stored["vectorizer"], **wanted}
-        self._obstacles += self._wrong_renames()
+        self._obstacles += wrong_renames(self._wanted, stored)
         properties = self._properties(stored, wanted, "")
         before = vectors_by_name(stored)
         vectors = self._vectors(before, vectors_by_name(wanted))
@@ -145,7 +160,12 @@ class _ClassComparer:
         properties = [_without_modules(item, old_modules - new_modules) for item in properties]
         definition = with_vectors({**settings, "class": stored["class"], "properties": properties}, vectors)
         return ClassDifference(
-            tuple(self._changes), tuple(self._obstacles), definition, self._kept_vectors, tuple(self._mismatches)
+            changes=tuple(self._changes),
+            obstacles=tuple(self._obstacles),
+            definition=definition,
+            kept_vectors=self._kept_vectors,
+            mismatches=tuple(self._mismatches),
+            hints=tuple(self._hints),
         )
 
     def _note(self, text: str, takes: Cost, mismatch: Mismatch | None = None) -> None:
@@ -162,20 +182,6 @@ class _ClassComparer:
     def _in_place_since(self, *version: int) -> Cost:
         """Return the cost "call" (a change in place) if the server is `version` or later, and otherwise "copy"."""
         return "call" if self._version >= version else "copy"
-
-    def _wrong_renames(self) -> Iterator[str]:
-        """Yield an error text for each rename that can't be made.
-
-        A rename can't be made if the wanted class lacks the new name, or if the stored class has neither the old nor
-        the new name.
-        """
-        for old, name in self._wanted.renames.items():
-            new = ".".join([*old.split(".")[:-1], name])
-            is_unnamed_vector = old == "vector" and UNNAMED in vectors_by_name(self._stored)
-            if not has_path(self._wanted.definition, new):
-                yield f"{old} can't be renamed to {name}, which the wanted class lacks: add it there"
-            elif not (is_unnamed_vector or has_path(self._stored, old) or has_path(self._stored, new)):
-                yield f"there is no {old} to rename: the class has {', '.join(properties_by_name(self._stored))}"
 
     def _settings(self, owner: str, old: JsonObject, new: JsonObject, cost: _CostOf, parents: _Path = ()) -> JsonObject:
         """Merge the settings `new` into `old` recursively, record each change, and return the result.
@@ -231,7 +237,9 @@ class _ClassComparer:
                 result[new_name] = self._property(path, item | {"name": new_name}, new[new_name])
             elif self._keeps(path, path):
                 result[name] = self._property(path, item, item)
-        for name, item in omit(new, *result).items():
+        added = omit(new, *result)
+        self._hints += rename_hints(f"{self._wanted.name}.{prefix}", omit(result, *new), added)
+        for name, item in added.items():
             self._note(
                 f"add {prefix}{name} ({_type_text(item)})",
                 "copy" if prefix else "call",
@@ -299,7 +307,7 @@ class _ClassComparer:
     def _vectors(self, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> dict[str, JsonObject]:
         result: dict[str, JsonObject] = {}
         for name, vector in old.items():
-            new_name = self._new_vector_name(name, old, new)
+            new_name, *rivals = successors(self._wanted, name, old, new)
             if new_name != name:
                 self._note(
                     f"turn {vector_title(name)} into {vector_title(new_name)}",
@@ -308,39 +316,23 @@ class _ClassComparer:
                 )
                 if new_name in old or new_name in result:
                     self._obstacles.append(f"{vector_title(new_name)} exists already: choose another name")
-            is_dropped = (name or "vector") in self._wanted.drops
+            is_dropped = vector_path(name) in self._wanted.drops
             is_kept_by_default = not new and not is_dropped  # the wanted class says nothing about vectors
-            if new_name in new or is_kept_by_default or self._keeps(name or "vector", vector_title(name)):
+            if new_name in new or is_kept_by_default or self._keeps(vector_path(name), vector_title(name)):
                 result[new_name] = self._vector(name, new_name, vector, new.get(new_name, {}))
+            if rivals or (new_name in self._kept_vectors and not may_move(self._wanted, name, new_name)):
+                can_keep = self._version >= _FIRST_WITH_ADDED_VECTORS
+                self._obstacles.append(unclear_move(self._wanted, self._stored, name, new_name, can_keep=can_keep))
         for name, vector in omit(dict(new), *result).items():
             result[name] = NEW_VECTOR | vector
             is_empty = name != UNNAMED and module_of(vector) == "none"
             self._note(
                 f"add {vector_title(name)}",
-                self._in_place_since(1, 31) if is_empty else "copy",
+                self._in_place_since(*_FIRST_WITH_ADDED_VECTORS) if is_empty else "copy",
                 Mismatch("missing vector", vector_title(name)),
             )
-        if UNNAMED in result and len(result) > 1 and self._version < (1, 31):
-            self._obstacles.append(
-                "before Weaviate 1.31, a class with named vectors can't have vectorizer, vectorIndexType or "
-                "vectorIndexConfig: move them into vectorConfig"
-            )
+        self._obstacles += vector_obstacles(result, self._version)
         return result
-
-    def _new_vector_name(self, name: str, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> str:
-        """Return the name that the stored vector `name` has after the migration."""
-        path = name or "vector"
-        added = [each for each in new if each not in old]
-        if name in new or path in self._wanted.drops:
-            return name
-        if self._wanted.renames.get(path) in new:
-            return self._wanted.renames[path]
-        if name != UNNAMED:
-            return UNNAMED if added == [UNNAMED] and len(old) == 1 else name
-        if len(added) > 1 and "default" not in added:
-            option = f"--rename {self._wanted.name}.vector={added[0]}"
-            self._obstacles.append(f"say which of {', '.join(added)} takes the stored vectors: {option}")
-        return "default" if "default" in added else next(iter(added), name)
 
     def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:
         """Return the merged definition of a vector, and record the vector as kept if its values can be copied."""
@@ -375,7 +367,7 @@ class _ClassComparer:
         before = section(old, "vectorIndexConfig")
         given = section(new, "vectorIndexConfig")
         if new_kind == kind:
-            settings = self._settings(title, before, given, partial(_index_cost, kind))
+            settings = self._settings(title, before, _with_one_compression(before, given), partial(_index_cost, kind))
         else:
             self._note(
                 f"change the index of {title} from {kind} to {new_kind}",
@@ -390,17 +382,28 @@ def _has_index(item: JsonObject) -> bool:
     return any(item.get(flag) for flag in _PROPERTY_INDEXES - {"tokenization"})
 
 
+def _with_one_compression(old: JsonObject, new: JsonObject) -> JsonObject:
+    """Return the new settings of a vector index, extended to turn off a compression that they replace.
+
+    An index has only one compression. A dynamic index has one for each of its two parts.
+    """
+    parts = {
+        key: _with_one_compression(section(old, key), new[key]) for key in ("flat", "hnsw") if is_object(new.get(key))
+    }
+    replaced = _compressions(old) - _compressions(new) if _compressions(new) else set[str]()
+    return new | parts | {key: section(new, key) | {"enabled": False} for key in sorted(replaced)}
+
+
+def _compressions(index: JsonObject) -> set[str]:
+    return {key for key in _COMPRESSIONS if is_object(index.get(key)) and index[key].get("enabled")}
+
+
 def _index_cost(kind: str | None, path: _Path, _old: Any, new: Any) -> Cost:
     if not _COMPRESSIONS.isdisjoint(path) and path[-1] != "rescoreLimit":
         is_turned_off = path[-1] == "enabled" and not new
         if is_turned_off or "flat" in {kind, path[0]}:
             return "copy"
     return "call" if _FIXED_IN_INDEX.isdisjoint(path) else "copy"
-
-
-def vector_title(name: str) -> str:
-    """Return the name of a vector for messages: "the vector image", or "the vector" for the unnamed vector."""
-    return f"the vector {name}".strip()
 
 
 def _class_settings(definition: JsonObject, vectorizers: set[str]) -> JsonObject:

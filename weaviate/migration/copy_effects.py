@@ -17,7 +17,7 @@ from weaviate._core.definitions import (
     section,
     vectors_by_name,
 )
-from weaviate.migration.class_comparison import vector_title
+from weaviate.migration.wanted_schema import vector_title
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

@@ -34,13 +34,13 @@ from weaviate.migration.checkpoints import (
     is_source_in_use,
     read_checkpoint,
 )
-from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.class_comparison import compare_class, vector_obstacles
 from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.copy_effects import with_effects
 from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
 from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.wanted_schema import WantedClass, has_path
+from weaviate.migration.wanted_schema import WantedClass, has_path, vector_paths
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -169,10 +169,14 @@ class _Planner:
         source = inventory.resolve(wanted.name)
         obstacles = tuple(_wrong_names(wanted, self._classes, inventory))
         if source not in inventory.classes:
+            obstacles += tuple(vector_obstacles(vectors_by_name(wanted.definition), inventory.version))
             return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
         stored = inventory.classes[source]
+        begun = checkpoint.order if checkpoint and checkpoint.order.request == wanted.digest else None
+        if begun:
+            wanted = replace(wanted, begun_vectors=begun.kept_vectors)
         difference = compare_class(wanted, stored, inventory.version)
-        effects = tuple(_unknown_drops(wanted, stored, is_applied=not difference.changes))
+        effects = (*difference.hints, *_unknown_drops(wanted, stored, is_applied=not difference.changes))
         plan = ClassPlan(name, source, difference.changes, effects=effects, obstacles=obstacles + difference.obstacles)
         if name != source and {name, source} <= self._referenced:
             return replace(plan, obstacles=(f"references can't lead to the alias {name}: let them lead to {source}",))
@@ -183,15 +187,14 @@ class _Planner:
         elif wanted.refused_index:
             text = f"The server has refused to change {wanted.refused_index} in place."
             plan = replace(plan, effects=(*plan.effects, text), refused_index=wanted.refused_index)
-        elif checkpoint is None or checkpoint.order.request != wanted.digest:
+        elif begun is None:
             in_place = compare_class(wanted, stored, inventory.version, in_place=True)
             if not in_place.taking("copy"):
                 is_possible, notes = yield from can_change_in_place(stored, wanted.definition, inventory.version)
                 plan = replace(plan, effects=(*plan.effects, *notes))
                 if is_possible:
                     return replace(plan, changes=in_place.changes)
-        earlier = checkpoint.order.copy if checkpoint and checkpoint.order.request == wanted.digest else None
-        return (yield from self._with_order(plan, wanted, difference, earlier))
+        return (yield from self._with_order(plan, wanted, difference, begun.copy if begun else None))
 
     def _reason_to_end_alias(self, wanted: WantedClass, stored: JsonObject) -> str | None:
         """Return the description of a change that turns an alias back into a class, or None if that is not needed."""
@@ -267,7 +270,7 @@ def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool)
     This is not an error, because the same command may run twice. If the class needs no changes (`is_applied`), only
     likely typos get a warning.
     """
-    names = [*properties_by_name(stored), *(name or "vector" for name in vectors_by_name(stored))]
+    names = [*properties_by_name(stored), *vector_paths(stored)]
     for path in sorted(wanted.drops):
         if path not in names and not has_path(stored, path):
             hints = [f" Did you mean {name}?" for name in get_close_matches(path, names, n=1)]

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import hashlib
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 import orjson
 
 from weaviate._core.arguments import check_type, class_name_of, property_name_of
-from weaviate._core.definitions import omit, properties_by_name, section
+from weaviate._core.definitions import UNNAMED, omit, properties_by_name, section, vectors_by_name
 from weaviate._core.marks import marked_alias
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
@@ -34,6 +34,8 @@ class WantedClass:
     may_be_alias: bool = True
     refused_index: str = ""
     """A description of the index that the server rejected changing in place. If set, the next plan uses a copy."""
+    begun_vectors: Mapping[str, str] = field(default_factory=dict[str, str])
+    """The `kept_vectors` of an interrupted run of the same request. Up to version 0.6.0, a run guessed these names."""
 
     @property
     def name(self) -> str:
@@ -128,6 +130,21 @@ def has_path(definition: JsonObject, path: str) -> bool:
     for name in path.split("."):
         found = properties_by_name(found).get(name, {})
     return bool(found) or path in section(definition, "vectorConfig")
+
+
+def vector_title(name: str) -> str:
+    """Return the name of a vector for messages: "the vector image", or "the vector" for the unnamed vector."""
+    return f"the vector {name}".strip()
+
+
+def vector_path(name: str) -> str:
+    """Return the name of a vector in the arguments `rename` and `drop`, where the unnamed vector is called "vector"."""
+    return "vector" if name == UNNAMED else name
+
+
+def vector_paths(definition: JsonObject) -> list[str]:
+    """Return the names of a class's vectors, as the arguments `rename` and `drop` spell them."""
+    return [vector_path(name) for name in vectors_by_name(definition)]
 
 
 def _as_stored(properties: Iterable[JsonObject], *, is_nested: bool = False) -> list[JsonObject]:

@@ -180,6 +180,100 @@ def test_a_mistake_changes_nothing(wanted, options, error, text):
     assert client.schema.get() == before
 
 
+OWN = {"vectorizer": {"none": {}}}
+UNNAMED = article(vectorizer="none")
+HEADING = article(vectorConfig={"heading": OWN})
+DEFAULT = article(vectorConfig={"default": OWN})
+BOTH = UNNAMED | HEADING
+
+
+def the_vectors(client):
+    item = the_object(client)
+    return item.get("vectors") or {}, item.get("vector")
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "advice"),
+    [
+        (UNNAMED, HEADING, 'Article.vector=heading moves .* --drop Article.vector deletes .* add "vectorizer": "none"'),
+        (HEADING, UNNAMED, "Article.heading=vector moves .* --drop Article.heading deletes .* add heading to vectorC"),
+    ],
+)
+def test_stored_vectors_get_no_other_name_unasked(earlier, later, advice):
+    client = client_with(earlier, {}, [1.0] if earlier is UNNAMED else {"heading": [1.0]})
+    before = client.schema.get(), the_object(client)
+
+    with pytest.raises(MigrationError, match=advice):
+        client.schema.apply(later)
+
+    assert (client.schema.get(), the_object(client)) == before
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "options", "vectors"),
+    [
+        (UNNAMED, HEADING, {"rename": {"Article.vector": "heading"}}, ({"heading": [1.0]}, None)),
+        (UNNAMED, HEADING, {"drop": ["Article.vector"]}, ({}, None)),
+        (UNNAMED, BOTH, {}, ({}, [1.0])),
+        (HEADING, UNNAMED, {"rename": {"Article.heading": "vector"}}, ({}, [1.0])),
+        (HEADING, UNNAMED, {"drop": ["Article.heading"]}, ({}, None)),
+        (HEADING, BOTH, {}, ({"heading": [1.0]}, None)),
+        (DEFAULT, UNNAMED, {}, ({}, [1.0])),
+    ],
+)
+def test_stored_vectors_go_where_they_are_told(earlier, later, options, vectors):
+    client = client_with(earlier, {}, dict.fromkeys(earlier.get("vectorConfig", [""]), [1.0]))
+
+    client.schema.apply(later, **options)
+
+    assert the_vectors(client) == vectors
+    assert not client.schema.diff(later, **options)
+
+
+def test_the_rename_of_a_named_vector_leaves_the_unnamed_one_alone():
+    client = client_with(UNNAMED, {}, [1.0])
+    client.schema.apply(BOTH)
+    client.data_object.replace({}, "Article", KEY, {"": [1.0], "heading": [2.0]})
+
+    client.schema.apply(article(vectorConfig={"title": OWN}), rename={"Article.heading": "title"})
+
+    assert the_vectors(client) == ({"title": [2.0]}, [1.0])
+
+
+def test_the_plan_suggests_a_rename_that_still_works_after_the_property_was_added(caplog):
+    client = client_with(article(*typed(title="text", index="int")), {"title": "Tides", "index": 3})
+    wanted = article(*typed(title="text", position="int", note="text"))
+    hint = "position starts empty. If it is the new name of index, pass --rename Article.index=position."
+
+    assert client.schema.apply(wanted).classes[0].effects == (hint,)
+    client.schema.apply(wanted, rename={"Article.index": "position"})
+
+    assert f"Article: {hint}" in caplog.messages
+    assert the_object(client)["properties"] == {"title": "Tides", "position": 3}
+
+
+def test_the_plan_suggests_the_rename_of_a_nested_property():
+    def details(**types):
+        return article({"name": "details", "dataType": ["object"], "nestedProperties": typed(**types)})
+
+    plan = client_with(details(a="text"), {}).schema.diff(details(b="text"))
+
+    assert plan.classes[0].effects[0].endswith("pass --rename Article.details.a=b.")
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later"),
+    [
+        (typed(index="int"), typed(position="text")),
+        (typed(index="int"), typed(index="int", position="int")),
+        (typed(index="int"), typed(row="int", column="int")),
+        (typed(row="int", column="int"), typed(position="int")),
+    ],
+)
+def test_the_plan_suggests_no_rename_without_a_clear_pair(earlier, later):
+    assert "--rename" not in str(client_with(article(*earlier), {}).schema.diff(article(*later)))
+
+
 def test_a_time_to_live_that_would_start_again_stops_the_run_unless_that_is_accepted(caplog):
     ttl = {"enabled": True, "deleteOn": "_creationTimeUnix", "defaultTtl": 3600}
     client = client_with(article(objectTtlConfig=ttl), {})
