@@ -3,7 +3,7 @@
 Renamed are imports, `python -m weaviate`, and `weaviate.NAME` where the package has that name, also in docstrings,
 error messages and the code that `weaviate-codegen` writes. Everything else stays, because servers and stored data rely
 on it: `weaviate://`, `weaviate.v1.`, host names, file names. A line that ends with `# the official client` stays too.
-The command `weaviate` becomes `weaviate-typed`, except in a constant `..._MARK`, whose text is stored on servers.
+Texts name the command `weaviate-typed` in place of `weaviate`, except a constant `..._MARK`, which servers store.
 """
 
 from __future__ import annotations
@@ -79,7 +79,6 @@ class ProjectMetadata(MetadataHookInterface):
             if extra != "dev"
         }
         project["readme"] = {"content-type": "text/markdown", "text": GUIDE.read_text("utf-8")}
-        del project["scripts"]["weaviate"]  # weaviate-cli has it too, and uninstalling this package would delete it
         plugins = project["entry-points"]["pytest11"]
         plugins[NEW_NAME] = plugins.pop("weaviate")
         metadata.update({field: project[field] for field in metadata["dynamic"]})

@@ -56,12 +56,12 @@ def test_it_has_the_files_of_the_main_wheel_and_none_of_the_official_client(inst
 
 
 def test_it_has_the_version_dependencies_extras_and_commands_of_the_main_wheel(installed, unpacked_wheel):
-    """The command `weaviate` is left to weaviate-cli, which would lose it when this package is uninstalled."""
     beside, main = distribution(installed), distribution(unpacked_wheel)
 
     assert (beside.name, beside.version) == ("weaviate-typed-beside", main.version)
     assert beside.requires == [line for line in main.requires if "extra == 'dev'" not in line]
     assert {each.name: each.value for each in beside.entry_points} == {
+        "weaviate": "weaviate_typed.cli.command_line:main",
         "weaviate-typed": "weaviate_typed.cli.command_line:main",
         "weaviate-codegen": "weaviate_codegen.cli:main",
         "weaviate_typed": "weaviate_typed.pytest_plugin",
