@@ -1,6 +1,7 @@
 """The warnings of this package. Programs can filter them by category, or by the code at the start of the message.
 
 Each warning is reported at the line of the program that led to it, not at a line of this package.
+A warning means that the result of a call is probably not what the user meant. Anything else is a line in the log.
 """
 
 from __future__ import annotations
@@ -122,11 +123,6 @@ class Warnings:
         UserWarning,
         "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the limit of its "
         "setting QUERY_MAXIMUM_RESULTS. More objects may match. Lower the depth, or raise that setting.",
-    )
-    slow_workaround = _Warning(
-        UserWarning,
-        "Slow query: the workaround for {0} makes the server read about {2:,} objects of {1} each time. {3} "
-        "client.with_options(repairs=False) sends the query as it is, which is fast but can give a wrong answer.",
     )
     date_out_of_range = _Warning(
         UserWarning,

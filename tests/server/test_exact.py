@@ -141,6 +141,7 @@ def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]
 
     assert matches(text("Equal", "report.pdf")) == 1
+    assert matches(text("ContainsAll", ["report", "pdf"])) == 1  # single words mean words
     assert matches(joined("Or", text("Equal", "a.pdf"), below(3))) == 4
     assert matches(text("Equal", "a.pdf"), client.with_options(repairs=False)) == 4
 

@@ -5,6 +5,7 @@ Lookups call no paid model and write nothing. They don't pass through the workar
 
 from __future__ import annotations
 
+import logging
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, cast
 
@@ -20,7 +21,6 @@ from weaviate.gql.document import field_node
 from weaviate.gql.selection import parse_selection
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_list
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -33,6 +33,8 @@ UUID = "_additional{id}"
 
 FEW = 1000
 """The number of objects that a server reads in a few milliseconds."""
+
+_LOG = logging.getLogger("weaviate")
 
 _SLOW_WARNING_THRESHOLD = 20_000
 """The user gets a warning if a workaround makes the server read at least this number of objects."""
@@ -294,7 +296,7 @@ class LookUps:
     def warn_if_slow(
         self, remedy: str, where: JsonObject | None = None, *, number: int | None = None
     ) -> StageFlow[None]:
-        """Warn if the running workaround makes the server read many objects, once for each class and workaround.
+        """Log a warning if the running workaround makes the server read many objects, once per class and workaround.
 
         `remedy` is the advice in the warning. `number` is the number of objects, if the caller knows it. Otherwise the
         matches of `where` are counted, at most once a minute.
@@ -315,7 +317,15 @@ class LookUps:
                 return
         if number >= _SLOW_WARNING_THRESHOLD:
             self._catalog.warned.add(warning)
-            Warnings.slow_workaround(self.reason, self._class_name, number, remedy)
+            _LOG.warning(
+                "Slow query: the workaround for %s makes the server read about %s objects of %s each time. %s "
+                "client.with_options(repairs=False) sends the query as it is, which is fast but can give a wrong "
+                "answer.",
+                self.reason,
+                f"{number:,}",
+                self._class_name,
+                remedy,
+            )
 
 
 def uuids_of(rows: Iterable[JsonObject]) -> list[str]:

@@ -68,7 +68,8 @@ class KeptVectors:
         """Stop reading objects before patching them, and warn that the server alone now decides when to vectorize."""
         self._warn(
             f"Without the permissions to read the class {self._name} and its objects, its vectorizer may embed "
-            "unchanged texts again, replace your own vectors, and keep a removed text in the vector."
+            "unchanged texts again, replace your own vectors, and keep a removed text in the vector. "
+            "Give your role the permissions read_collections and read_data."
         )
         self._can_read = False
 

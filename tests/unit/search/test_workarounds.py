@@ -239,7 +239,7 @@ def test_a_write_reads_the_class_anew(server):
 
 
 @pytest.mark.parametrize("size", [19_999, 20_000])
-def test_a_slow_sort_warns_once_for_a_large_class(server, size, recwarn):
+def test_a_slow_sort_is_logged_once_for_a_large_class(server, size, caplog):
     create(server.client())
     server.answers["Aggregate"] = counting(size)
     client = server.client()
@@ -247,7 +247,7 @@ def test_a_slow_sort_warns_once_for_a_large_class(server, size, recwarn):
     for each in client, client, client.with_options(timeout=5):
         assert numbers(QUERIES["ascending"](each.query).do()) == [1, 2, 0]
 
-    texts = [str(each.message) for each in recwarn]
+    texts = caplog.messages
     assert len(texts) == (size >= 20_000)
     assert all("indexNullState" in text and "with_options(repairs=False)" in text for text in texts)
     assert sum("Aggregate" in str(body) for body in server.bodies()) == 1

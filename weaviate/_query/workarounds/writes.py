@@ -291,7 +291,9 @@ class OtherTexts(Workaround):
         """Read one page of matches, and warn about the first object that matches by its words but not exactly."""
         selecting = _selecting_texts(request.where)
         by_words = [
-            text for text in exact.texts if text.definition.get("tokenization") != "field" and text.clause in selecting
+            text
+            for text in exact.texts
+            if text.definition.get("tokenization") != "field" and text.clause in selecting and not _means_words(text)
         ]
         if not by_words:
             return
@@ -320,6 +322,15 @@ def _selecting_texts(where: JsonObject) -> list[JsonObject]:
         for clause, is_negated in signed_conditions(where)
         if clause in compared and (clause["operator"] in POSITIVE_OPERATORS) != is_negated
     ]
+
+
+def _means_words(text: TextCondition) -> bool:
+    """Return True for a Contains operator with single words, which is the usual way to ask for words in a text."""
+    if not text.clause["operator"].startswith("Contains"):
+        return False
+    if text.definition.get("tokenization") in {"lowercase", "whitespace"}:
+        return all(len(value.split()) == 1 for value in text.values)
+    return all(value.isalnum() for value in text.values)
 
 
 def _other_text(text: TextCondition, row: JsonObject) -> str | None:
