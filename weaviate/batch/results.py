@@ -98,8 +98,8 @@ class ImportResult:
 
     `replaced` counts the rows that have the same uuid as a later row.
 
-    `without_key` counts the rows that got a random uuid because their key is blank. A repeated import stores these rows
-    again. `rows_without_key` has the indexes of the first 1,000 of these rows.
+    `without_key` counts the rows whose key is blank. A repeated import stores such a row again, unless its key is a
+    string. `rows_without_key` has the indexes of the first 1,000 of these rows.
     """
 
     read: int

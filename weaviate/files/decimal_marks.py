@@ -19,8 +19,8 @@ class DecimalMarks:
     """The decimal mark of each column of an import or an update.
 
     The user's option `given` comes first, then the column's own cells, then the other columns. If none of these
-    decides, an import reads the point in 1.200 as a decimal point, as earlier releases of this client did, unless the
-    source suggests decimal commas. An update needs more evidence, because it overwrites stored values.
+    decides, the point in 1.200 is a decimal point, unless the source suggests decimal commas. An update reads the same
+    numbers as an import, and differs only in how it reports.
 
     `notes` has, by column, the notes that say how an ambiguous number was read. Reading rows can add more notes.
     """
@@ -38,6 +38,10 @@ class DecimalMarks:
     def of(self, name: str) -> str:
         """Return the decimal mark of the column `name`. The default is a point."""
         return self._given or self._marks.get(name, ".")
+
+    def is_known(self, name: str) -> bool:
+        """Return True if the decimal mark of the column `name` is given or chosen."""
+        return bool(self._given) or name in self._marks
 
     def decide(self, columns: Sequence[CellSurvey]) -> None:
         """Choose a decimal mark for each numeric column that has none yet. Raises `FileError` if one is ambiguous."""
@@ -73,8 +77,6 @@ class DecimalMarks:
                 "decimal",
                 ",",
             )
-        if len(found) == 2 and self._is_update:
-            return None
         if "." in found:
             return "."
         return "," if found else None
@@ -99,14 +101,9 @@ class DecimalMarks:
 
     def _infer_mark(self, cell: str, *, is_int: bool) -> str | None:
         """Infer the decimal mark for an ambiguous number from the other columns and the separator, or return None."""
-        # An update does not read ahead in a stream, so 1.250 may still be followed by 12,5.
-        if self._is_update and self._source.is_stream:
-            return None
         if mark := self._mark_of_other_columns(cell, is_int=is_int):
             return mark
         may_be_point = "." in cell and not self._suggests_commas
-        if self._is_update:  # comma-separated files, which include exports, usually have decimal points
-            return "." if may_be_point and self._separator == "," and not is_int else None
         is_alone = is_int and not (self._own_marks or self._separator)  # as in Excel, whose number cells show no mark
         return "." if may_be_point or is_alone else None
 
@@ -165,7 +162,7 @@ class DecimalMarks:
         shown = decimal_mark(cell)
         if self._given:
             return "." if shown == "." else self._given  # lists in the cells of any file are JSON
-        if shown == "," or (shown == "?" and self._is_update):
+        if shown == ",":
             raise UnclearNumberError(cell)
         if shown == "?":
             self._note(name, cell, cell, ".", is_int=is_int)

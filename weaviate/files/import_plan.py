@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, has_only_default_vector, properties_by_name
 from weaviate._core.uuids import is_uuid
+from weaviate.files.cell_formats import decimal_mark
 from weaviate.files.column_names import (
     ALL_NAMED,
     KEPT_ID,
@@ -206,6 +207,15 @@ class ImportPlan:
         target = self.names.property_of(name) or ""
         is_number = target in self.properties and self.properties[target]["dataType"][0] in NUMBER_TYPES
         return column.strings if is_number and target not in self.inferred else None
+
+    def has_unclear_number(self, row: JsonObject) -> bool:
+        """Return True if a row has a string such as "1.250" for a number, and its decimal mark is not known yet."""
+        for name, value in row.items():
+            if isinstance(value, str) and decimal_mark(value) == "?" and not self.decimals.is_known(name):
+                known = self.properties.get(self.names.property_of(str(name)) or "")
+                if known and known["dataType"][0] in NUMBER_TYPES:
+                    return True
+        return False
 
     def check(self) -> None:
         """Raise `FileError` if a column has no valid property name, or if two columns have the same property.

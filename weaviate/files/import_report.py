@@ -171,7 +171,7 @@ class ImportCounts:
     """The row counts of an import.
 
     `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
-    the rows that got a random uuid because their key is blank.
+    the rows whose key is blank.
     """
 
     read: int = 0
@@ -184,7 +184,7 @@ class ImportCounts:
     rows_without_key: list[int] = field(default_factory=list[int])
 
     def lack_keys(self, rows: Sequence[int]) -> None:
-        """Record the indexes of rows that got a random uuid because their key is blank."""
+        """Record the indexes of rows whose key is blank."""
         self.without_key += len(rows)
         self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
 
@@ -206,8 +206,8 @@ class ImportCounts:
             remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
         if self.without_key:
             remarks.append(
-                f"rows whose key is empty, which got a random uuid and are stored again by each import: "
-                f"{self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}"
+                f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
+                "Each import stores a row again if its key is None or an empty cell"
             )
         if self.renumbered:
             remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")

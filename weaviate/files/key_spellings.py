@@ -3,7 +3,7 @@
 A derived uuid depends on the exact text of both. But the key 101 comes back from an export as 101.0, and an alias is a
 second name for a class. New objects must keep getting the uuids that released versions derive. So each row is also
 looked up under its other possible uuids. Some uuids can't be guessed, for example in a copy of a class. A sample of the
-stored objects reveals that case, and the user gets a warning.
+stored objects reveals that case, and the user gets a warning or a note.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.files.existing_rows import note_on_unread
+from weaviate.files.import_report import Note
 from weaviate.files.uuid_look_up import is_unanswerable
 from weaviate.files.values import NUMBER_TYPES, shortened
 
@@ -29,7 +30,6 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.existing_rows import OlderUuids
-    from weaviate.files.import_report import Note
     from weaviate.files.row_reader import Destination, ReadPart
 
 _SAMPLED_OBJECTS = 20
@@ -40,7 +40,7 @@ class KeySpellings:
     """Computes the uuids under which a class may have stored the object for a key. Call `learn` first.
 
     `other_names` are the real name and the aliases of the class, except the name that the caller used. `sample` holds
-    the uuid and the key of a few stored objects.
+    the uuid and the key of a few stored objects. `strays` are those of them that their key does not lead to.
     """
 
     def __init__(self, destination: Destination, say: Callable[[Note], None]) -> None:
@@ -54,6 +54,7 @@ class KeySpellings:
         self._forms: list[tuple[str, bool]] = []
         self.other_names: list[str] = []
         self.sample: list[tuple[str, Any]] = []
+        self.strays: list[tuple[str, Any]] = []
 
     def learn(self, connection: BaseConnection) -> Flow[None]:
         """Read a sample of the stored objects, and the aliases of the class.
@@ -148,13 +149,30 @@ class KeySpellings:
         return [derived_uuid(key, name) for name, as_float in forms if not as_float]
 
     def check(self, parts: Sequence[ReadPart], older: OlderUuids) -> Flow[str | None]:
-        """Return a warning if stored objects have uuids that this import can't derive from their keys, or else None.
+        """Return a warning if a row has the key of a sampled object, but does not get its uuid. Otherwise return None.
 
-        `parts` are the first rows of the import. They are compared with the sample of stored objects.
+        Call this again for later rows as long as there are `strays`. If most sampled objects are strays, the user gets
+        a note even if no row has their keys.
         """
+        rows = list(self._keys([read for read in parts if read.destination is self._destination]))
+        if not rows:
+            return None
+        self.strays = self.strays or (yield from self._find_strays(rows, older))
+        items: list[object] = [item for read in parts for item in read.part.items[:1]]
+        item = items[0] if items else dict[str, Any]()
+        by_key = {self._comparable(value): (given, uuid) for given, value, uuid in rows}
+        for uuid, key in self.strays:
+            row = by_key.get(self._comparable(key))
+            if row and uuid not in {row[1], *self.uuids_of(row[0])}:
+                return self._warning(uuid, key, item)
+        if 2 * len(self.strays) > len(self.sample):
+            self._say(Note(self._warning(*self.strays[0], item)))
+        return None
+
+    def _find_strays(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
+        """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""
         sampled = {uuid for uuid, _ in self.sample}
         stored = {self._comparable(key): uuid for uuid, key in self.sample}
-        rows = list(self._keys([read for read in parts if read.destination is self._destination]))
         matched = {
             stored[key]: [uuid, *self.uuids_of(given)]
             for given, value, uuid in rows
@@ -163,17 +181,11 @@ class KeySpellings:
         suspects = dict(matched)
         # Check all sampled objects only if stored keys give the same uuids as the rows. A stored date, or the number 7
         # for "007", does not show how the rows spell the key.
-        if all(set(self.uuids_of(given)) & set(self.uuids_of(value)) for given, value, _ in rows):
+        if all(given == value or {*self.uuids_of(given)} & {*self.uuids_of(value)} for given, value, _ in rows):
             suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample} | matched
         suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
-        unreachable = [
-            (uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])
-        ]
-        if rows and (any(uuid in matched for uuid, _ in unreachable) or 2 * len(unreachable) > len(self.sample)):
-            items: list[object] = [item for read in parts for item in read.part.items[:1]]
-            return self._warning(*unreachable[0], items[0] if items else dict[str, Any]())
-        return None
+        return [(uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])]
 
     def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
         """Yield three values for each valid row with a key: the key as given, the key as it is stored, and the uuid."""

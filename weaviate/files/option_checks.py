@@ -1,7 +1,7 @@
 """Checks that the options of an import or update fit its source, so that no option is ignored silently.
 
-An option that can't change the result is accepted, such as `separator` for a Parquet file. Programs pass the same
-options for files of several formats.
+An option for another format is accepted, such as `separator` for a Parquet file, because programs pass the same options
+for files of several formats. It gets a note if it could have changed the result.
 """
 
 from __future__ import annotations
@@ -26,13 +26,8 @@ def check_options_apply(plan: ImportPlan) -> list[Note]:
         return []
     if source.has_cells:
         return _notes_on_header(plan)
-    options = plan.request.options
-    if lines := options.get("skip_lines"):
-        text = f"skipping {lines} lines works only for CSV and Excel files. Remove the rows from the source, and use"
-        raise FileError(text, "skip_lines", 0)
-    _check_rows_key(plan)
     _check_key_and_vector_paths(plan)
-    return _check_named_columns(plan) + _notes_on_detect_types(plan)
+    return _check_named_columns(plan) + _notes_on_unused_options(plan) + _notes_on_detect_types(plan)
 
 
 def _notes_on_header(plan: ImportPlan) -> list[Note]:
@@ -51,14 +46,19 @@ def _notes_on_header(plan: ImportPlan) -> list[Note]:
     return [Note(text, "skip_lines", (plan.request.options.get("skip_lines") or 0) + 1)]
 
 
-def _check_rows_key(plan: ImportPlan) -> None:
-    """Raise if `rows_key` names a nested value of a source that is not a JSON file."""
-    rows_key = plan.request.options.get("rows_key")
-    column = plan.columns.get(rows_key.partition(".")[0]) if rows_key else None
-    if column is None or plan.source.reads_rows_key:
-        return
-    if is_mapping(column.first) or is_list_or_tuple(column.first):
-        raise FileError(f"rows_key={rows_key!r} works only for JSON files: pass the rows under that key instead")
+def _notes_on_unused_options(plan: ImportPlan) -> list[Note]:
+    """Return notes on `skip_lines` and `rows_key` if the source has no use for them, but the user may think so."""
+    options = plan.request.options
+    notes: list[Note] = []
+    if lines := options.get("skip_lines"):
+        notes.append(Note(f"no row is skipped, because skip_lines={lines} is only for CSV and Excel files"))
+    rows_key = options.get("rows_key")
+    column = plan.columns.get(rows_key.partition(".")[0]) if rows_key and not plan.source.reads_rows_key else None
+    if column and (is_mapping(column.first) or is_list_or_tuple(column.first)):
+        notes.append(
+            Note(f"rows_key={rows_key!r} is ignored, because it is only for JSON files: pass those rows instead")
+        )
+    return notes
 
 
 def _notes_on_detect_types(plan: ImportPlan) -> list[Note]:

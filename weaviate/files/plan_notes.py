@@ -29,6 +29,9 @@ def notes_of(plan: ImportPlan) -> list[Note]:
     notes = [*plan.source.notes, *renaming_notes(properties), *notes_on_index(plan)]
     if plan.derives_uuids and key in kept and not is_key_expected:
         notes.append(_note_on_derived_uuids(plan, key, kept[key]))
+    elif plan.derives_uuids and plan.request.creates and key not in kept and not plan.names.is_excluded(key):
+        text = f"{key} gives the uuids, but is not stored. To keep it, add the property {plan.names.property_of(key)}"
+        notes.append(Note(f"{text} to {plan.request.class_name}"))
     notes += _notes_on_left_out_columns(plan)
     notes += plan.decimals.notes.values()
     hashes = [name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes]

@@ -254,7 +254,7 @@ class SheetSource(CellSource):
 class JsonSource(Source):
     """A file of JSON lines, or a JSON file with a list of objects."""
 
-    is_file = reads_rows_key = True
+    is_file = reads_rows_key = has_removals = True
 
     def __init__(self, path: str, file: _TextFile, rows_key: str | None, properties: Collection[str]) -> None:
         self._file = file

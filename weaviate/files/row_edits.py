@@ -43,16 +43,25 @@ class RowEdits:
         """Return True if an option names a dotted path into this column, such as `payload.city` for `payload`."""
         return any(path.startswith(f"{column}.") for path in self.paths)
 
-    def edit_row(self, row: JsonObject) -> JsonObject:
-        """Return the edited row. The given row and its nested values are not modified."""
+    def is_null(self, value: object) -> bool:
+        """Return True for the string that the option `null` names."""
+        return isinstance(value, str) and value == self._null
+
+    def with_moved_values(self, row: JsonObject) -> JsonObject:
+        """Return a row whose named nested values are columns. The option `null` is not applied."""
         for path in self.paths:
             if path not in row and (taken := _take(row, path)):
                 value, rest = taken
                 row = rest | {path: value}
                 self.found_paths.add(path)
-        if null := self._null:
-            row = {name: None if isinstance(value, str) and value == null else value for name, value in row.items()}
         return row
+
+    def edit_row(self, row: JsonObject) -> JsonObject:
+        """Return the edited row. The given row and its nested values are not modified."""
+        row = self.with_moved_values(row)
+        if self._null is None:
+            return row
+        return {name: None if self.is_null(value) else value for name, value in row.items()}
 
     def edit_rows(self, rows: list[Any]) -> list[Any]:
         """Return the edited rows. An exception in the place of a row stays as it is."""

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
+from itertools import compress
 from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -39,6 +40,7 @@ from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, 
 from weaviate.files.table_sources import TableSource, open_table
 from weaviate.files.twin_vectors import TwinVectors
 from weaviate.files.uuid_look_up import UuidLookUp
+from weaviate.types import is_object
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
@@ -242,10 +244,14 @@ class RowImport:
         if self.request.patches and _is_typed(part):
             self._check_typed_update()
         part = destination.plan.edits.edit_part(part)
-        if self._unplanned or not destination.covers(part):
+        # An import sees several rows before it chooses a decimal mark, so an update has to wait for them too.
+        reads_ahead = self._is_streamed_update and any(
+            map(destination.plan.has_unclear_number, filter(is_object, part.rows))
+        )
+        if self._unplanned or reads_ahead or not destination.covers(part):
             self._unplanned.append(self._safe_to_buffer(part))
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
-            return is_first or self._is_due(part)
+            return (is_first and not reads_ahead) or self._is_due(part)
         self._read(destination, part)
         return bool(self._unresolved) and (self._is_streamed_update or self._is_due(part))
 
@@ -318,7 +324,7 @@ class RowImport:
         self._waiting = self._waiting_bytes = 0
 
     def _check_keys(self) -> Flow[None]:
-        """Warn before the first write if stored objects have uuids that can't be derived from their keys."""
+        """Warn before a row is written whose key a stored object has under a uuid that can't be derived from it."""
         parts = [read for read, _ in self._unresolved]
         if self._unchecked_spellings is None or not parts:
             return
@@ -328,7 +334,8 @@ class RowImport:
         elif text:
             warn_caller(text, UserWarning)
         # Reset this last, so that no row is sent if the warning is raised as an error.
-        self._unchecked_spellings = None
+        if text or not self._unchecked_spellings.strays:
+            self._unchecked_spellings = None
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
         """Drop the buffered rows that already exist, and call the user's `vector` function for the remaining rows."""
@@ -449,11 +456,10 @@ class RowImport:
         if not destination.class_name:
             unknown = ValueError("the class is unknown: give --class")
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
+        if reader.uuids.keyless or reader.uuids.unnumbered:
+            self._count_blank_keys(read)
         if destination.renumbers:
-            self._renumber(read, reader.uuids.older)
-        if reader.uuids.keyless:
-            self.tally.lack_keys([read.numbers[position] for position in reader.uuids.keyless])
-            reader.uuids.keyless = []
+            self.tally.renumbered += self._renumber(read, self._keys_of(read), range(len(read.entries)))
         needs_look_up = reader.uuids.older or self._existing or self._unchecked_spellings or self._twins.may_be_in(read)
         if needs_look_up or self._unresolved:
             # `RowGroups` has copied every row of the part, except possibly the last.
@@ -479,16 +485,30 @@ class RowImport:
             return keys
         return [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
 
-    def _renumber(self, read: ReadPart, older: dict[int, list[str]]) -> None:
-        """Give a separate uuid to each row whose `id` an earlier row already has."""
+    def _count_blank_keys(self, read: ReadPart) -> None:
+        """Count the rows whose key is blank, and give a separate uuid to each row whose key is an empty string."""
+        uuids = read.destination.reader.uuids
+        empty = sorted(uuids.unnumbered)
         keys = self._keys_of(read)
-        if any(counts := (self.source.counter or self._counter).add(keys)):
-            for position, (count, (values, uuid, vector)) in enumerate(zip(counts, read.entries, strict=True)):
-                if count and uuid:
-                    self.tally.renumbered += 1
-                    read.entries[position] = values, repeat_uuid(uuid, count), vector
-                    if position in older:
-                        older[position] = [repeat_uuid(each, count) for each in older[position]]
+        self._renumber(read, [f"empty/{keys[position]}" for position in empty], empty)
+        read.empty_keys = {read.numbers[position] for position in empty}
+        self.tally.lack_keys([read.numbers[position] for position in sorted([*uuids.keyless, *empty])])
+        uuids.keyless = []
+        uuids.unnumbered = set()
+
+    def _renumber(self, read: ReadPart, keys: Sequence[str], positions: Sequence[int]) -> int:
+        """Give a separate uuid to each row at `positions` whose key an earlier row has. Return the number of these."""
+        older = read.destination.reader.uuids.older
+        counts = (self.source.counter or self._counter).add(keys) if keys else []
+        renumbered = 0
+        for position, count in compress(zip(positions, counts, strict=True), counts):
+            values, uuid, vector = read.entries[position]
+            if uuid:
+                renumbered += 1
+                read.entries[position] = values, repeat_uuid(uuid, count), vector
+                if position in older:
+                    older[position] = [repeat_uuid(each, count) for each in older[position]]
+        return renumbered
 
     def _make_ready(self, read: ReadPart) -> None:
         """Move a chunk of rows to `ready`, and record its uuids to count the rows that replace earlier rows."""

@@ -271,7 +271,7 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
         reason = str(error)
         if is_object(given):
             about: JsonObject = given[ABOUT] if is_object(given.get(ABOUT)) else {}
-            assigned = {ASSIGNED_ID: uuid} if uuid and destination.renumbers else {}
+            assigned = {ASSIGNED_ID: uuid} if uuid and (destination.renumbers or index in read.empty_keys) else {}
             given = given | {ABOUT: about | assigned | {"error": reason}}
     name = destination.class_name
     payload = {"class": destination.class_name, "properties": given}

@@ -83,7 +83,7 @@ class RowReader:
                 else:
                     entries.append(self._read_row(row, part, len(entries)))
             except ROW_ERRORS as error:
-                entries.append((error, self._uuid_of_failed_row(row), None))
+                entries.append((error, self._uuid_of_failed_row(part, len(entries)), None))
         return entries
 
     def _read_unconverted_table(
@@ -132,6 +132,8 @@ class RowReader:
         elif self._vector_targets:
             vector = self._pop_vectors(values)
         uuid = values.pop(UUID_COLUMN, uuid)
+        if uuid is None:
+            uuid = self.uuids.for_empty_key(part, position, values)
         if self.uuids.needs_choice:
             uuid = self.uuids.choose(part, position, values, uuid)
         # This comes last, because content uuids hash cross-references and nested objects as the source has them.
@@ -148,14 +150,16 @@ class RowReader:
             return vectors[""]
         return vectors or None
 
-    def _uuid_of_failed_row(self, row: JsonObject) -> str:
+    def _uuid_of_failed_row(self, part: Part, position: int) -> str:
         """Return the uuid from the key of a failed row, or "" if it has no valid key.
 
         Rows with the same `id` are numbered, and a failed row must count so that later rows keep their uuids.
         """
+        row = part.rows[position]
         with suppress(*ROW_ERRORS):
             values = self.values.read({name: row.get(name) for name in (self._plan.names.uuid or "", ASSIGNED)})
-            return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
+            uuid = values.get(ASSIGNED) or values.get(UUID_COLUMN)
+            return uuid or self.uuids.for_empty_key(part, position, row) or ""
         return ""
 
     def converts(self, name: str, value: Any) -> bool:
@@ -255,6 +259,7 @@ class ReadPart:
     `numbers`: the index of each row in the whole source, starting at 0.
     `repeats`: for each row, the number of earlier rows with the same uuid. It is filled only if the rows may have
     cross-references.
+    `empty_keys`: the `numbers` of the rows whose key is "". Their uuids depend on their order.
     """
 
     destination: Destination
@@ -262,6 +267,19 @@ class ReadPart:
     entries: list[Entry]
     numbers: Sequence[int]
     repeats: Sequence[int] = ()
+    empty_keys: Collection[int] = ()
+
+    def removed_properties(self, position: int) -> list[str]:
+        """Return the properties that a row of an update removes: those that the source gives as None.
+
+        An empty cell of a table and the text that `null=` names are read as None too, but they remove nothing.
+        """
+        plan = self.destination.plan
+        if not plan.source.has_removals:
+            return []
+        row = plan.edits.with_moved_values(self.part.original_row(position))
+        places = self.destination.reader.properties
+        return [place for name, place in places.items() if place and name in row and row[name] is None]
 
 
 def _without_columns_and_nulls(

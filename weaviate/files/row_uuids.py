@@ -37,7 +37,7 @@ class Spellings(Protocol):
 class RowUuids:
     """Chooses the uuids of rows, and collects other uuids under which the class may already have these rows.
 
-    The caller takes `older` and `keyless` after each chunk of rows, and resets them.
+    The caller takes `older`, `keyless` and `unnumbered` after each chunk of rows, and resets them.
     `properties`: the name of the property of each column.
     `may_have_converted`: returns False as long as all values were stored as the source has them.
     """
@@ -66,6 +66,8 @@ class RowUuids:
         """The other uuids that rows of the current part may have in the class, by the position of the row."""
         self.keyless: list[int] = []
         """The positions of the rows of the current part that got a random uuid because their key is blank."""
+        self.unnumbered: set[int] = set()
+        """The positions of the rows of the current part whose key is "". The caller makes their uuids distinct."""
 
     def choose(self, part: Part, position: int, values: JsonObject, key: str | None) -> str | None:
         """Return the uuid of a row, or None if its key is blank. Adds its other possible uuids to `older`.
@@ -84,6 +86,26 @@ class RowUuids:
             given_key = part.rows[position].get(self._plan.names.uuid or "")
             self._add_older(position, key, self.spellings.uuids_of(given_key))
         return assigned
+
+    def for_empty_key(self, part: Part, position: int, values: JsonObject) -> str | None:
+        """Return the uuid of a row whose key is an empty or blank string, and add `position` to `unnumbered`.
+
+        Returns None for other rows. An empty cell of a CSV or Excel file is a missing value, and not a string.
+        """
+        plan = self._plan
+        column = plan.names.uuid
+        if not column or plan.source.has_cells or values.get(ASSIGNED):
+            return None
+        key = plan.edits.with_moved_values(part.original_row(position)).get(column)
+        if not (isinstance(key, str) and is_blank(key)):
+            return None
+        # Among uuids, "" marks a new object. It must not replace the new object of an earlier import.
+        is_among_uuids = column in plan.columns and is_uuid(plan.columns[column].first)
+        if is_among_uuids and self.needs_key:
+            return None
+        uuid = self._content.uuid(values) if is_among_uuids else derived_uuid("", plan.request.class_name)
+        self.unnumbered.add(position)
+        return uuid
 
     def for_blank_key(self, position: int) -> str:
         """Return a random uuid for a row without a key.

@@ -163,6 +163,9 @@ class Source(ABC):
     had_nulls = False
     """True if version 0.1.0 included None values when it derived a uuid from a row's content: dicts and polars."""
 
+    has_removals = False
+    """True if None removes a property in an update: in JSON and in Python objects. A table has no other empty cell."""
+
     is_like_export = False
     """True if `weaviate export` may have written the file: Excel, or CSV with commas and CRLF line ends.
 

@@ -108,9 +108,7 @@ class TwinVectors:
         self._equal += 1
         removed = list(section(stored, "properties"))
         if read.destination.plan.request.patches:
-            row = read.part.rows[position]
-            places = read.destination.reader.properties
-            removed = [place for name, place in places.items() if place and name in row and row[name] is None]
+            removed = read.removed_properties(position)
         if vectors.changes_source(dict.fromkeys(removed) | values, stored):
             read.entries[position] = values, uuid, None
             text = "vector has the old embeddings of texts that change, so these are embedded again. To store it anyway"

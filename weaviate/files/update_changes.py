@@ -2,13 +2,12 @@
 
 Rows are read as in an import, with these differences:
 
-* None removes a property. An empty cell of a table leaves the property unchanged.
+* None removes a property. An empty cell of a table, and the text that `null=` names, leave the property unchanged.
 * An unset field of a pydantic model and an unchanged field of a typed object also leave the property unchanged.
 * The key column is written to an existing object only if the class has a property for it. If the rows have an `id`
   column in addition to the key column, that `id` is never written to an existing object.
 * `sourceId` is written only if the class has that property, or if the update creates the class.
 * A property that the class lacks is reported. For a typed class or with `validation="schema"`, the row fails.
-* An ambiguous number, such as "1,250", needs more evidence of its decimal mark: see `DecimalMarks`.
 """
 
 from __future__ import annotations
@@ -30,8 +29,7 @@ from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCo
 from weaviate.files.column_names import ALL_NAMED
 from weaviate.files.import_report import Note
 from weaviate.files.kept_vectors import KeptVectors
-from weaviate.files.object_source import ObjectSource, detached
-from weaviate.files.records import JsonSource
+from weaviate.files.object_source import detached
 from weaviate.files.sources import ROW_ERRORS
 from weaviate.files.values import named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -87,7 +85,6 @@ class Changes:
         self._tenant = tenant
         self._level = level
         self._look_up = look_up if rows.main.may_have_objects else None
-        self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
         self._plan = rows.main.plan
         self._say = rows.say
         self._definition = definition = self._plan.definition
@@ -116,12 +113,14 @@ class Changes:
         """Return the change that all matches of a filter share. `read` has the new values as its only row.
 
         A value that can't be converted to its property's type is sent unchanged, because existing programs expect the
-        server's error for it in `result.failed`.
+        server's error for it in `result.failed`. A note says why it can't be converted.
         """
         (row,) = read.part.rows
         reader = read.destination.reader
         as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
         if as_given:
+            if isinstance(error := read.entries[0][0], ValueError):
+                self._say(Note(str(error)))
             ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
             if not isinstance(values, Exception):
                 values |= {reader.properties.get(name) or name: row[name] for name in as_given}
@@ -143,13 +142,13 @@ class Changes:
         if typed:
             key_uuid = uuid if has_key else None
             body, references = objects.update_body(typed, request.class_name, key_uuid, vector, tenant)
-            change = Change(number, body, references, typed)
+            change = Change(number, self._without_null_texts(body), references, typed)
             self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
             return change
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
         creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
-        properties, vectors = self._patch_values(read, read.part.rows[position], item, creation)
+        properties, vectors = self._patch_values(read, position, item, creation)
         self._check_names(properties, is_closed=self._plan.is_closed)
         if self._plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
             self._check_names(creation["properties"], is_closed=False)
@@ -163,19 +162,20 @@ class Changes:
         return Change(number, body, replaced_references, creation=creation)
 
     def _patch_values(
-        self, read: ReadPart, row: JsonObject, item: Any, creation: JsonObject
+        self, read: ReadPart, position: int, item: Any, creation: JsonObject
     ) -> tuple[JsonObject, JsonObject]:
         """Return the properties and the vectors that a row writes to an existing object.
 
         `creation` is the body that would create the object. It may have more values, such as a model's defaults.
         """
         reader = read.destination.reader
+        row: JsonObject = read.part.rows[position]
         unset: set[str] = set()
         if self._request.creates and is_pydantic(item):
             given = model_properties(item, self._request.given_class, only_given=True)
             unset = {name for name in row if name not in given and name.partition(".")[0] not in given}
         places = {name: place for name, place in reader.properties.items() if place and name in row}
-        removed = {place: None for name, place in places.items() if row[name] is None and self._removes_none}
+        removed = dict.fromkeys(read.removed_properties(position))
         plan = read.destination.plan
         keys = (name for name in places if plan.columns[name].is_key)
         only_created = {name for name in keys if places[name] not in self._known or plan.names.is_spare_id(name)}
@@ -190,6 +190,11 @@ class Changes:
             if column in unset or (name in echoed and column.startswith(ABOUT)):
                 left_out += named_vectors(row[column]) if name == ALL_NAMED else [name]
         return properties, omit(vectors_of(creation), *left_out)
+
+    def _without_null_texts(self, body: JsonObject) -> JsonObject:
+        """Return a body without the values that `null=` names. Typed objects need this: they are not read as rows."""
+        is_null = self._plan.edits.is_null
+        return body | {"properties": {name: value for name, value in body["properties"].items() if not is_null(value)}}
 
     def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
         """Return True if a value is a list of cross-references.
@@ -221,7 +226,7 @@ class Changes:
 
     def _creation(self, change: Change) -> JsonObject:
         """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
-        body = _creation_body(change)
+        body = self._without_null_texts(_creation_body(change))
         if self._request.is_strict:
             self._check_names(body["properties"], is_closed=True)
         return body

@@ -305,8 +305,10 @@ class _Update:
         for part in rows.parts(None):
             rows.feed(part)
         yield from rows.settle(is_last=True)
-        change = self._changes.for_matches(rows.ready.pop())
-        if change.error or change.is_empty:
+        read = rows.ready.pop()
+        change = self._changes.for_matches(read)
+        has_null_texts = any(map(rows.main.plan.edits.is_null, read.part.original_row(0).values()))
+        if change.error or (change.is_empty and not has_null_texts):
             raise change.error or ValueError('changes is empty: give the new values, such as {"status": "archived"}')
         encode_json(change.whole_body, "changes")
         self._changes.vectors.warn(change.body)
@@ -336,6 +338,9 @@ class _Update:
             return sum(self._add_row(change._replace(size=size_of(change.body))) for change in changes)
         self._read += 1
         shared = self._change_of_matches
+        if shared and shared.is_empty:
+            self._unchanged += 1
+            return 1
         if shared is None or self._arguments.dry_run:
             self._updated += 1
             return 1

@@ -233,7 +233,6 @@ def test_null_applies_to_every_source(books, kind):
         ({"rename": {"yaer": None}}, "rename: .* no column 'yaer'"),
         ({"vector": "more.c"}, "vector: .* no column 'more.c'"),
         ({"columns": ["name", "more.name"]}, "are both the property name"),
-        ({"skip_lines": 1}, "only for CSV and Excel"),
     ],
 )
 def test_an_option_that_cannot_apply_raises_before_anything_is_written(books, kind, options, message):
@@ -252,9 +251,15 @@ def test_strings_that_detect_types_does_not_convert_are_logged(books, kind, capl
     assert "name is stored as text" not in caplog.text
 
 
-def test_rows_key_raises_for_dicts_that_have_this_key(books):
-    with pytest.raises(ValueError, match="only for JSON files"):
-        books.load([{"data": PEOPLE}], rows_key="data")
+@pytest.mark.parametrize("kind", ["dicts", "jsonl", "parquet", "pandas"])
+def test_skip_lines_for_another_source_is_a_line_in_the_log(books, kind, caplog):
+    assert books.load(source(books, kind, PEOPLE), skip_lines=1).stored == len(PEOPLE)
+    assert "no row is skipped, because skip_lines=1 is only for CSV and Excel" in caplog.text
+
+
+def test_rows_key_for_dicts_that_have_this_key_is_a_line_in_the_log(books, caplog):
+    assert books.load([{"data": PEOPLE}], rows_key="data").stored == 1
+    assert "rows_key='data' is ignored" in caplog.text
 
 
 @pytest.mark.parametrize("kind", ["dicts", "jsonl", "parquet"])

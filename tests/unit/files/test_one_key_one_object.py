@@ -1,4 +1,4 @@
-"""A key finds its object however it is spelled, or a warning comes first. A blank key is no key."""
+"""A key finds its object however it is spelled, or a warning comes first. A blank key is reported."""
 
 import asyncio
 
@@ -86,7 +86,7 @@ def test_rows_that_repeat_an_id_are_found_through_an_alias_with_asyncio():
 
 
 @pytest.mark.parametrize("write", WRITES)
-@pytest.mark.parametrize("keys", [["a", "b"], ["new"]], ids=["known keys", "a new key first"])
+@pytest.mark.parametrize("keys", [["a", "b"], ["new", "b"]], ids=["known keys", "a new key first"])
 def test_a_copy_warns_before_the_first_write(books, write, keys):
     books.client.batch.import_objects(rows_of("ab", "old"), "Former", uuid="sku")
     books.load(books.client.data_object.export("Former"))
@@ -96,6 +96,22 @@ def test_a_copy_warns_before_the_first_write(books, write, keys):
         WRITES[write](books.client.batch, rows_of(keys), "Book", "sku")
 
     assert books.contents() == before
+
+
+def test_new_keys_beside_objects_with_other_uuids_are_a_line_in_the_log(books, caplog):
+    books.client.data_object.create({"sku": "a"}, "Book")
+
+    assert books.load(rows_of("bc"), uuid="sku").stored == 2
+    assert OTHER_UUIDS in caplog.text
+
+
+def test_a_known_key_warns_also_after_new_ones_were_written(books):
+    books.client.data_object.create({"sku": "a"}, "Book")
+
+    with pytest.raises(UserWarning, match=OTHER_UUIDS):
+        WRITES["upsert"](books.client.batch, iter(rows_of("bca")), "Book", "sku")
+
+    assert books.column("sku") == ["a", "b", "c"]
 
 
 @pytest.mark.parametrize(("kind", "key"), [("date", "2024-03-25"), ("int", "007"), ("number", "2.50")])
@@ -247,7 +263,7 @@ def test_a_row_keeps_the_uuid_that_a_release_derived_from_its_empty_key(books):
 
 @pytest.mark.filterwarnings("ignore:.* were not")
 @pytest.mark.parametrize("write", ["skip", "upsert", "update"])
-@pytest.mark.parametrize(("blank", "form"), [("", list), (" ", iter), (None, iter), (float("nan"), list)])
+@pytest.mark.parametrize(("blank", "form"), [("", list), (" ", list), (None, iter), (float("nan"), list)])
 def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, write, form, blank):
     books.load([{"id": IDS[0], "title": "old"}])
     rows = [{"id": key, "title": "new"} for key in (blank, IDS[0], blank)]
@@ -256,3 +272,43 @@ def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, w
 
     assert [(item.index, "the row has no uuid" in item.reason) for item in result.failed] == [(0, True), (2, True)]
     assert (list(books.objects()), list(books.types())) == ([IDS[0]], ["title"])
+
+
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "parquet", "jsonl"])
+@pytest.mark.parametrize("uuid", [None, "id"])
+@pytest.mark.parametrize("key", ["a", IDS[0]])
+def test_rows_whose_key_is_an_empty_string_have_the_same_uuids_in_every_run(books, form, uuid, key):
+    rows = [{"id": each, "title": title} for each, title in [(key, "A"), ("", "B"), ("", "B"), (" ", "C")]]
+    books.load(written(rows, form, books.folder), uuid=uuid)
+    before = books.contents()
+
+    books.load(written(rows, form, books.folder), uuid=uuid)
+
+    assert books.contents() == before
+    assert books.column("title") == ["A", "B", "B", "C"]
+
+
+@pytest.mark.parametrize("write", WRITES)
+def test_an_empty_string_among_other_keys_finds_its_object(books, write):
+    books.load(rows_of(["a", ""], "old"), uuid="sku")
+
+    WRITES[write](books.client.batch, rows_of([""]), "Book", "sku")
+
+    titles = {uuid: item["properties"]["title"] for uuid, item in books.objects().items()}
+    title = "old" if write == "skip" else "new"
+    assert titles == {generate_uuid5("a", "Book"): "old", generate_uuid5("", "Book"): title}
+
+
+def test_an_empty_string_among_uuids_does_not_replace_the_new_object_of_an_earlier_import(books):
+    for title in "B", "C":
+        books.load([{"id": IDS[0], "title": "A"}, {"id": "", "title": title}])
+
+    assert books.column("title") == ["A", "B", "C"]
+
+
+def test_an_upsert_says_that_it_does_not_store_its_key(books, caplog):
+    books.create(title="text")
+
+    WRITES["upsert"](books.client.batch, [{"id": 4711, "title": "Tides"}], "Book", "id")
+
+    assert "id gives the uuids, but is not stored. To keep it, add the property sourceId to Book" in caplog.text

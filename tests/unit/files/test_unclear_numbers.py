@@ -1,4 +1,4 @@
-"""A number with two meanings, such as 1.250, never changes by 1,000 in an update, and never in silence in an import."""
+"""A number with two meanings, such as 1.250, is read alike by imports and updates, and never in silence."""
 
 import pandas
 import pytest
@@ -9,14 +9,14 @@ from weaviate.util import generate_uuid5
 A = IDS[0]
 FIELDS = [{"name": "page", "dataType": ["int"]}, {"name": "weight", "dataType": ["number"]}]
 UNCLEAR = [
-    ("stock", "12.000", 12000),
-    ("stock", "1,000", 1),
-    ("price", "1.250", 1250),
-    ("sizes", ["12.000"], [12000]),
-    ("weights", ["1,250"], [1.25]),
-    ("weights", '["1,250"]', [1.25]),
-    ("meta", {"page": "12.000"}, {"page": 12000}),
-    ("parts", [{"weight": "1,250"}], [{"weight": 1.25}]),
+    ("stock", "12.000", 12, 12000),
+    ("stock", "1,000", 1000, 1),
+    ("price", "1.250", 1.25, 1250),
+    ("sizes", ["12.000"], [12], [12000]),
+    ("weights", ["1,250"], [1250], [1.25]),
+    ("weights", '["1,250"]', [1250], [1.25]),
+    ("meta", {"page": "12.000"}, {"page": 12}, {"page": 12000}),
+    ("parts", [{"weight": "1,250"}], [{"weight": 1250}], [{"weight": 1.25}]),
 ]
 
 
@@ -34,41 +34,43 @@ def update(books, rows, **options):
 
 
 @pytest.mark.parametrize("form", [iter, pandas.DataFrame])
-@pytest.mark.parametrize(("name", "given", "with_commas"), UNCLEAR)
-def test_an_update_fails_the_row_until_the_mark_is_given(shop, form, name, given, with_commas):
-    with pytest.warns(UserWarning, match=f"1 of 1 .* not updated.*{name}.* expected the option decimal"):
-        update(shop, form([{"id": A, name: given}]))
-    assert shop.column(name) == [None]
+@pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), UNCLEAR)
+def test_an_update_reads_what_an_import_does_and_says_so(shop, form, name, given, with_points, with_commas, caplog):
+    shop.load(form([{"id": IDS[1], name: given}]))
+    caplog.clear()
+
+    update(shop, form([{"id": A, name: given}]))
+    assert shop.column(name) == [with_points, with_points]
+    assert "decimal=','" in caplog.text
 
     update(shop, form([{"id": A, name: given}]), decimal=",")
-    assert shop.column(name) == [with_commas]
+    assert shop.contents()[A][0][name] == with_commas
 
 
-@pytest.mark.parametrize(("name", "given", "with_commas"), UNCLEAR)
-def test_an_update_by_a_filter_fails_each_match_until_the_mark_is_given(shop, name, given, with_commas):
-    with pytest.warns(UserWarning, match="1 of 1 .* not updated"):
-        update(shop, {name: given}, all_objects=True)
-    assert shop.column(name) == [None]
+@pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), UNCLEAR)
+def test_an_update_by_a_filter_reads_the_same(shop, name, given, with_points, with_commas):
+    update(shop, {name: given}, all_objects=True)
+    assert shop.column(name) == [with_points]
 
     update(shop, {name: given}, all_objects=True, decimal=",")
     assert shop.column(name) == [with_commas]
 
 
 @pytest.mark.parametrize("form", ["csv", "jsonl", "parquet", "xlsx"])
-def test_an_update_from_a_file_stops_before_its_first_row(shop, form):
-    rows = [{"id": A, "stock": "950"}, {"id": A, "stock": "12.000"}]
+def test_an_update_from_a_file_that_an_import_would_refuse_stops_before_its_first_row(shop, form):
+    rows = [{"id": A, "price": "950"}, {"id": A, "price": "1,250"}]
 
-    with pytest.raises(ValueError, match=r"stock is 12\.000.*Give the decimal mark"):
+    with pytest.raises(ValueError, match=r"price is 1,250.*Give the decimal mark"):
         update(shop, written(rows, form, shop.folder))
 
-    assert shop.column("stock") == [None]
+    assert shop.column("price") == [None]
 
 
-def test_a_column_with_both_marks_settles_nothing(shop):
-    with pytest.warns(UserWarning, match="2 of 3 objects were not updated"):
+def test_a_column_with_both_marks_has_points(shop):
+    with pytest.warns(UserWarning, match="1 of 3 objects were not updated.*12,5"):
         update(shop, [{"id": A, "price": price} for price in ("2.5", "12,5", "1.250")])
 
-    assert shop.column("price") == [2.5]
+    assert shop.column("price") == [1.25]
 
 
 def test_a_file_with_commas_between_its_cells_has_decimal_points(shop, caplog):

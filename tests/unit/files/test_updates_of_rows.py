@@ -71,20 +71,18 @@ def test_one_row_of_a_generator_does_not_settle_what_a_point_means(books, prices
     books.load([{"id": uuid, "price": 1} for uuid in IDS[:3]])
     rows = [{"id": uuid, "price": price} for uuid, price in zip(IDS[:3], prices, strict=True)]
 
-    with pytest.warns(UserWarning, match="2 of 3 objects were not updated.*'1.250', expected the option decimal"):
-        update(books, iter(rows))
-    assert sorted(books.column("price")) == [1, 1, 7]
+    update(books, iter(rows))
 
-    update(books, iter(rows), decimal=",")
     assert sorted(books.column("price")) == [7, 12.5, 1250]
 
 
-def test_a_number_with_two_meanings_fails_each_match_unless_the_mark_is_given(books):
+def test_a_number_with_two_meanings_fails_each_match_unless_the_mark_is_given(books, caplog):
     books.create(price="number")
     books.load([{"id": A, "price": 1}])
 
     with pytest.warns(UserWarning, match="not updated.*1,250"):
         update(books, {"price": "1,250"}, all_objects=True)
+    assert "expected the option decimal" in caplog.text
     assert books.column("price") == [1]
 
     update(books, {"price": "1,250"}, all_objects=True, decimal=",")
@@ -201,3 +199,29 @@ def test_the_id_of_a_row_does_not_replace_the_one_that_was_imported(books, upser
     update(books, [{"id": uuid, "title": "new", **given}], uuid=lambda row: row["id"], upsert=upsert)
 
     assert (books.column("title"), books.column("sourceId")) == (["new"], [given.get("sourceId", key)])
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_the_text_that_null_names_leaves_the_stored_value(books, form):
+    books.load([{"id": A, "note": "fragile", "stock": 1}])
+
+    update(books, written([{"id": A, "note": "-", "stock": 2}], form, books.folder), null="-")
+
+    assert books.contents()[A][0] == {"note": "fragile", "stock": 2}
+
+
+def test_none_removes_a_value_also_beside_the_option_null(books):
+    books.load([{"id": A, "note": "fragile", "city": "Bonn", "zip": "1"}])
+    row = {"id": A, "note": None, "place": {"city": "-", "zip": None}}
+
+    update(books, [row], null="-", columns=["note", "place.city", "place.zip"])
+
+    assert books.contents()[A][0] == {"city": "Bonn"}
+
+
+def test_an_update_by_a_filter_leaves_the_value_too(books):
+    books.load([{"id": A, "note": "fragile"}])
+
+    result = update(books, {"note": "-"}, all_objects=True, null="-")
+
+    assert (result.unchanged, books.column("note")) == (1, ["fragile"])
