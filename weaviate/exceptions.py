@@ -310,7 +310,7 @@ class WeaviateGraphQLError(WeaviateBaseError):
 
 
 class ResultValueError(WeaviateBaseError, ValueError):
-    """An object does not fit the class that was given to `into`: a required value is missing or not valid."""
+    """An object has no value for a required property, or does not fit the class that was given to `into`."""
 
 
 class BatchError(WeaviateBaseError):

@@ -18,6 +18,7 @@ from weaviate._core.uuids import CONTENT, random_uuid, uuid_number, uuid_text
 from weaviate._query.stages import QueryApi
 from weaviate.batch.results import ImportResult
 from weaviate.data.object_origin import tenant_of
+from weaviate.data.user_models import has_required
 from weaviate.data.uuid_ranges import END, divided
 from weaviate.exceptions import BatchError
 from weaviate.files.column_names import UUID_NAMES, name_key
@@ -121,6 +122,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     result: ImportResult | None = None
     """The counts of rows that were read and stored, and samples of failed rows. None until the last task has ended."""
+    _checked_class: ClassName | None = None  # pickles of versions up to 0.6.0 lack it
 
     def __init__(
         self,
@@ -138,6 +140,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
         settings = replace(client.batch.settings, callback=None, raise_on_error=False)
         self._settings = {field.name: getattr(settings, field.name) for field in fields(settings)}
         self._class_name = class_name_of(class_name)
+        # Workers must be able to import a typed class, so they get it only if they need it to check the rows.
+        self._checked_class = class_name if has_required(class_name) else None
         self._uuid = check_type(uuid, str | None, "uuid")  # a function could return another uuid each time
         self._vector: str | Mapping[str, str] | None = check_type(vector, str | Mapping | None, "vector")
         self._tenant = check_type(tenant, str | None, "tenant")
@@ -228,7 +232,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
             warnings.simplefilter("ignore", UserWarning)  # `on_write_complete` reports the rows that were not stored
             return self._client.batch.import_objects(
                 source,
-                self._class_name,
+                self._checked_class or self._class_name,
                 uuid=uuid,
                 vector=self._vector,
                 tenant=self._tenant,

@@ -215,12 +215,20 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
         default=[],
         help="the Python name of a property; can be repeated",
     )
+    parser.add_argument(
+        "--required",
+        metavar="CLASS.PROPERTY",
+        action="append",
+        default=[],
+        help="a property that is never None, or CLASS.* for all but cross-references; can be repeated",
+    )
     parser.add_argument("--check", action="store_true", help="change nothing; exit 1 and list what differs")
 
 
 def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.aliased import under_aliases
     from weaviate_codegen.classes.diagram import diagram
+    from weaviate_codegen.classes.required import with_required
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
     from weaviate_codegen.classes.stub import check_module, write_module
 
@@ -234,7 +242,7 @@ def _classes(args: Namespace) -> int:
     is_live = args.url is not None
     schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if is_live else read_schema_source(args.schema)
     aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if is_live else None
-    classes = read_schema(under_aliases(schema, aliases), chosen)
+    classes = with_required(read_schema(under_aliases(schema, aliases), chosen), args.required)
     if args.introspection is not None:
         check_introspection(read_json(args.introspection), classes, args.introspection)
     lines: list[str] = []

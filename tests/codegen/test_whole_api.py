@@ -61,6 +61,25 @@ def client(newer, api):
         yield client
 
 
+def test_a_generated_client_defaults_to_the_package_of_its_module(newer, api, tmp_path, monkeypatch):
+    schema, out = tmp_path / "schema.json", tmp_path / "with_newer_api.py"
+    schema.write_text('{"class": "Scone"}')
+    monkeypatch.syspath_prepend(Path(api.__file__).parents[1])
+    assert main(["classes", "--api", api.__name__, "--schema", str(schema), "--out", str(out)]) == 0
+    monkeypatch.syspath_prepend(tmp_path)
+    module = importlib.import_module(out.stem)
+
+    with module.TypedClient(newer.url) as client, pickle.loads(pickle.dumps(client)) as restored:
+        for each in client, restored, client.with_options(tenant="a"):
+            assert isinstance(each.rest, api.RestApi)
+            assert isinstance(each, module.TypedClient)
+            assert isinstance(each, module.TenantClient)
+    assert isinstance(module.AsyncTypedClient(newer.url).rest, api.AsyncRestApi)
+    for options in {"api": None}, {"query_types": api.graphql}:
+        with module.TypedClient(newer.url, **options) as client:
+            assert not isinstance(client.rest, api.RestApi)
+
+
 @pytest.fixture
 def query(client):
     return client.query.get("Article", ["title"])

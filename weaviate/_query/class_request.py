@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeAlias
 
-from weaviate._query.conditions import listed
+from weaviate._query.conditions import listed, needs_value
 from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
 from weaviate.gql.document import field_node, fields_of, key_of, selections
 
@@ -56,6 +56,8 @@ class ClassRequest:
     """True if the rewritten filter may match objects that are written later and don't match the user's filter."""
     checks_texts: bool = False
     """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
+    required: frozenset[str] = frozenset()
+    """The properties that the query's typed class requires, so that every object has a value for them."""
 
     @property
     def class_name(self) -> str:
@@ -102,6 +104,10 @@ class ClassRequest:
     def count_keys(self) -> list[tuple[str, str]]:
         """The response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
         return count_keys(self.given)
+
+    def may_lack(self, name: str) -> bool:
+        """Return True if the request may match objects that have no value for a property."""
+        return name not in self.required and not needs_value(self.where, name)
 
     def key_of(self, name: str) -> str | None:
         """Return the key of a property in the result rows (its alias or name), or None if it is not selected."""

@@ -80,7 +80,7 @@ class ForEachClass:
                     _warn_of_far_dates(entries(node.arguments or (), {}))
                 enabled = self._enabled_workarounds(root.name.value, connection)
                 if _has_trigger(root.name.value, node, enabled.triggers):
-                    parts.append(_ClassPart(query, _request_of(root, node), enabled.workarounds, key_of(root)))
+                    parts.append(_ClassPart(query, _request_of(query, root, node), enabled.workarounds, key_of(root)))
         except INVALID_QUERY:
             return None
         return _answer(query, parts) if parts else None
@@ -119,13 +119,14 @@ class ForEachClass:
         return has_trigger or may_have_far_date(text)
 
 
-def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
+def _request_of(query: StagedQuery, root: FieldNode, node: FieldNode) -> ClassRequest:
     """Build the `ClassRequest` for a class field. Raises `QueryTypeError` for arguments of the wrong type."""
     arguments = {name: value for name, value in entries(node.arguments or (), {}).items() if value is not None}
     check_arguments(root.name.value, arguments)
     # `bm25` in an aggregate is an extension of this client, so it is checked by the rules for `Get`.
     check_arguments("Get", {"bm25": arguments.get("bm25")})
-    return ClassRequest(cast("Kind", root.name.value), node, arguments)
+    required = query.required_properties(key_of(node))
+    return ClassRequest(cast("Kind", root.name.value), node, arguments, required=required)
 
 
 def _has_trigger(kind: str, node: FieldNode, triggers: frozenset[str]) -> bool:

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import logging
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
 from graphql import EnumValueNode, FieldNode, GraphQLError, ObjectValueNode, Visitor, visit
 
@@ -22,6 +22,7 @@ from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import is_paid, may_have_run
 from weaviate.exceptions import WeaviateQueryError
+from weaviate.gql.builder import QueryBuilder
 from weaviate.gql.document import fields_of, print_node, print_short, query_document
 from weaviate.gql.execute import QueryDocument, QueryText
 
@@ -127,6 +128,13 @@ class StagedQuery:
         if self._classes is None:
             self._classes = [(root, node) for root in self.roots() for node in fields_of(root)]
         return self._classes
+
+    def required_properties(self, name: str) -> frozenset[str]:
+        """Return the properties that a typed class requires, for the class field with this name or alias."""
+        if not isinstance(self._source, QueryBuilder):
+            return frozenset()
+        builder = cast("QueryBuilder[Any]", self._source)
+        return builder._required_properties(name)  # pyright: ignore[reportPrivateUsage]
 
     def is_paid(self) -> bool:
         """Return True if a module may call a model for the query: to embed a search, to rerank or to generate."""

@@ -26,7 +26,7 @@ from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object, pop_references, row_names
+from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
 from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
@@ -155,6 +155,7 @@ class AsyncDataObject:
         given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         return await self._connection.run(objects.create_object(body, level, data_object))
 
@@ -188,6 +189,7 @@ class AsyncDataObject:
         given, uuid = await self._given(data_object, class_name, uuid, only_given=True)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.update_object(body, references, level, data_object))
@@ -221,6 +223,7 @@ class AsyncDataObject:
         given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.replace_object(body, level, data_object))
 
@@ -498,6 +501,10 @@ class AsyncDataObject:
         given, uuid = await self._given(data_object, class_name, uuid, is_stored=False)
         tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
+        try:
+            check_required(body["properties"], data_object, class_name)
+        except ValueError as error:
+            return cast("responses.Validation", {"error": [{"message": str(error)}], "valid": False})
         return cast("responses.Validation", await self._connection.run(objects.validate_object(body)))
 
     async def _given(

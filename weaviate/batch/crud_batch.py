@@ -24,7 +24,7 @@ from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object, row_names
+from weaviate.data.user_models import check_required, plain_object, row_names
 from weaviate.types import is_mapping
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
@@ -195,6 +195,7 @@ class Batch(BatchState[ThreadEngine]):
             properties = given
         else:
             name, properties = class_and_properties(given, class_name, tenant)
+            check_required(properties, data_object, class_name)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
         targets = beacon_uuids(payload)
         if blocks.have_overlapped and (uuid is not None or targets):

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
         LenientMultiVectorAdditional,
         MultiVectorAdditional,
     )
-    from weaviate.classes.property import GeoCoordinates, PhoneNumber
+    from weaviate.classes.property import GeoCoordinates, PhoneNumber, Required
     from weaviate.classes.property_paths import R, Selectable, Step
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
     from weaviate.classes.record import Model, Nested, ObjectUuid, Properties, Ref, VectorNames
@@ -81,6 +81,7 @@ __all__ = [
     "R",
     "Ref",
     "Reference",
+    "Required",
     "Selectable",
     "Step",
     "Text",
@@ -106,7 +107,7 @@ if not TYPE_CHECKING:  # type checkers would accept any name
     _getattr, __dir__ = lazy_names(
         __name__,
         additional=["Additional", "LenientAdditional", "LenientMultiVectorAdditional", "MultiVectorAdditional"],
-        property=["GeoCoordinates", "PhoneNumber"],
+        property=["GeoCoordinates", "PhoneNumber", "Required"],
         property_paths=["R", "Selectable", "Step"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],
         record=["Model", "Nested", "ObjectUuid", "Properties", "Ref", "VectorNames"],

@@ -4,12 +4,22 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, Never, TypeAlias, TypeVar
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
+    import typing_extensions
+
     from weaviate.types import JsonObject
+
+    Missing = typing_extensions.TypeVar("Missing", default=None)
+    """The type of a property without a value: None, or `Required` if it must have one."""
+else:
+    Missing = TypeVar("Missing")
+
+Required: TypeAlias = Never
+"""Marks a required property for type checkers: the value of a `Text[Required]` is a `str`, and never None."""
 
 
 class TypedProperty:
@@ -20,8 +30,9 @@ class TypedProperty:
     codec: ClassVar[Codec]
     is_reference: ClassVar[bool] = False
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, *, required: bool = False) -> None:
         self.name = name
+        self.is_required = required
         self.attribute = name
         self.owner = ""
         self._expressions: dict[Any, Any] = {}
@@ -33,6 +44,11 @@ class TypedProperty:
         self.owner = owner.__name__.removeprefix("_").removesuffix("Properties")
 
     if not TYPE_CHECKING:  # each kind of property declares its own types
+
+        def __class_getitem__(cls, parameters: Any) -> Any:
+            """Allow `Object[Details]`. Python has defaults for type parameters only from 3.13 on."""
+            given = parameters if isinstance(parameters, tuple) else (parameters,)
+            return super().__class_getitem__((*given, *[None] * (len(cls.__parameters__) - len(given))))
 
         def __get__(self, instance: Any, owner: Any) -> Any:
             if instance is not None:

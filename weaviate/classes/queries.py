@@ -256,6 +256,9 @@ class TypedGetQuery(
             query._properties += map(uuid_selection, places)
         return query
 
+    def _required_properties(self, name: str) -> frozenset[str]:  # noqa: ARG002 - this query has one part
+        return frozenset(item.name for item in self._model._checked if item.is_required)
+
     def _origin(self) -> Origin:
         selectable: set[str] = set()
         if self._arguments.keys() & SEARCHES:
@@ -350,6 +353,9 @@ class TypedMultiGetQuery(MultiGetQuery[Answer]):
     def _read(self, answer: JsonObject) -> Answer:
         rows = [query.rows(answer) for query in self._queries()]
         return cast("Answer", tuple(rows) if self._returns_tuple else rows)
+
+    def _required_properties(self, name: str) -> frozenset[str]:
+        return frozenset[str]().union(*(it._required_properties(name) for it in self._queries() if it.name == name))
 
     def _queries(self) -> list[TypedGetQuery[Any]]:
         return cast("list[TypedGetQuery[Any]]", self._builders)

@@ -24,6 +24,7 @@ from typing import (
 from weaviate._core.arguments import get_valid_uuid, property_name_of, with_lists
 from weaviate._core.definitions import omit
 from weaviate.classes.property import MutableProperty, TypedProperty
+from weaviate.classes.required import is_or_has_required, read_error, removal_error
 from weaviate.classes.web_json import core_schema, json_schema, to_json
 from weaviate.types import TypedClass, is_list
 
@@ -49,7 +50,8 @@ class Origin(NamedTuple):
     `selectable` has the names of the scores and distances that the object's search offers, whether or not the query
     selected them.
 
-    `uuid` holds the object's uuid if the query did not select it, so that the uuid is not in the object's JSON.
+    `uuid` holds the object's uuid if the query did not select it, so that the uuid is not in the object's JSON. For a
+    nested object, it is the uuid of the object that contains it.
     `has_given_uuid` is True if the program chose the uuid.
     """
 
@@ -75,6 +77,8 @@ class RecordType(type):
 
     _properties: dict[str, TypedProperty]
     _attributes: dict[str, TypedProperty]
+    _checked: tuple[TypedProperty, ...]
+    """The required properties, and the nested objects that have some."""
 
     def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any]) -> RecordType:
         """Create a class whose objects have no attributes but the declared ones."""
@@ -87,6 +91,7 @@ class RecordType(type):
         if own or not bases:
             created._properties = {item.name: item for item in own}
             created._attributes = {key: item for key, item in namespace.items() if isinstance(item, TypedProperty)}
+            created._checked = tuple(filter(is_or_has_required, created._properties.values()))
         return created
 
 
@@ -133,16 +138,19 @@ class Record(metaclass=RecordType):
     def _resolve(self, property_: TypedProperty) -> Any:
         """Return the decoded value of a property. Raises `AttributeError` if the query did not select the property.
 
-        Lists and nested objects are cached, so that in-place changes to them can be detected.
+        Raises `ResultValueError` if a required property has no value. Lists and nested objects are cached, so that
+        in-place changes to them can be detected.
         """
         try:
             raw = self._data[property_.name]
         except KeyError:
-            if self._complete:
-                return None
-            name = f"{type(self).__name__}.{property_.attribute}"
-            raise AttributeError(f"{name} was not selected: add it to the properties of the query") from None
+            if not self._complete:
+                name = f"{type(self).__name__}.{property_.attribute}"
+                raise AttributeError(f"{name} was not selected: add it to the properties of the query") from None
+            raw = None
         if raw is None:
+            if property_.is_required:
+                raise read_error(property_, _known_uuid(self))
             return None
         if not isinstance(property_, MutableProperty):
             decode = property_.codec.decode
@@ -151,14 +159,23 @@ class Record(metaclass=RecordType):
             self._read = {}
         if property_ not in self._read:
             value = property_.decode(raw, complete=self._complete)
-            if property_.is_reference:
-                for linked in value:
-                    linked._origin = Origin(self._origin.tenant, self._origin.was_read, uuid=linked._origin.uuid)
+            self._pass_on_origin(property_, value)
             self._read[property_] = value, _items(value)
         return self._read[property_][0]
 
+    def _pass_on_origin(self, property_: TypedProperty, value: Any) -> None:
+        """Give referenced objects the tenant of this object, and nested objects its uuid, which errors name."""
+        if property_.is_reference:
+            for linked in value:
+                linked._origin = Origin(self._origin.tenant, self._origin.was_read, uuid=linked._origin.uuid)
+        elif hasattr(property_, "kind"):
+            for nested in _items(value):
+                nested._origin = Origin(uuid=_known_uuid(self))
+
     def _assign(self, property_: TypedProperty, value: Any) -> None:
-        """Set a property. None removes its value."""
+        """Set a property. None removes its value, unless the property is required."""
+        if value is None and property_.is_required:
+            raise removal_error(property_)
         raw = None if value is None else property_.encode(value)
         self._note_change(property_)
         self._data[property_.name] = raw
@@ -435,9 +452,13 @@ def _values(record: Record) -> dict[str, Any]:
     return values
 
 
+def _known_uuid(record: Record) -> str | None:
+    return additional_of(record).get("id") or record._origin.uuid
+
+
 def uuid_of(model: Model) -> str:
     """Return the uuid of an object. Raises `ValueError` if the uuid is not known."""
-    uuid: str | None = additional_of(model).get("id") or model._origin.uuid
+    uuid = _known_uuid(model)
     if uuid is None:
         other_way = "" if "uuid" in type(model)._attributes else ", or create it with uuid=..."
         raise ValueError(f"the uuid of this {type(model).__name__} is not known: write it first{other_way}")
@@ -446,7 +467,7 @@ def uuid_of(model: Model) -> str:
 
 def knows_uuid(model: Model) -> bool:
     """Return True for an object that was read or written, or that was given a uuid."""
-    return bool(additional_of(model).get("id") or model._origin.uuid)
+    return bool(_known_uuid(model))
 
 
 def given_uuid(model: Model) -> str | None:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar
 from weaviate._core.arguments import beacon_of, is_uuid, target_of
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.expressions import Comparable, Filterable, T
-from weaviate.classes.property import MutableProperty, TypedProperty
+from weaviate.classes.property import Missing, MutableProperty, TypedProperty
 from weaviate.classes.property_paths import NestedStep, R, Selectable, Step, field
 from weaviate.classes.record import (
     Model,
@@ -40,11 +40,11 @@ Linked = TypeVar("Linked")
 Path_co = TypeVar("Path_co", covariant=True)
 
 
-class Nesting(MutableProperty, Generic[N, V]):
+class Nesting(MutableProperty, Generic[N, V, Missing]):
     """A property whose values, of type `V`, are made of nested objects of type `N`."""
 
-    def __init__(self, name: str, kind: type[N]) -> None:
-        super().__init__(name)
+    def __init__(self, name: str, kind: type[N], *, required: bool = False) -> None:
+        super().__init__(name, required=required)
         self.kind = kind
 
     def _new_expression(self, step: Any) -> Any:
@@ -57,12 +57,12 @@ class Nesting(MutableProperty, Generic[N, V]):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> ObjectExpression[R, N]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> V | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> V | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: V | None, /) -> None: ...
+        def __set__(self, instance: Record, value: V | Missing, /) -> None: ...
 
 
-class Object(Nesting[N, N]):
+class Object(Nesting[N, N, Missing]):
     """Declares an `object` property on a typed class. Its value is an instance of a `Nested` class."""
 
     data_type = "object"
@@ -78,7 +78,7 @@ class Object(Nesting[N, N]):
         return from_row(self.kind, raw, complete=complete)
 
 
-class ObjectList(Nesting[N, "list[N]"]):
+class ObjectList(Nesting[N, "list[N]", Missing]):
     """Declares an `object[]` property on a typed class. Its value is a list of instances of a `Nested` class."""
 
     data_type = "object[]"
@@ -97,7 +97,7 @@ class ObjectList(Nesting[N, "list[N]"]):
 
     if TYPE_CHECKING:
 
-        def __set__(self, instance: Record, value: SequenceNotStr[N] | None, /) -> None: ...
+        def __set__(self, instance: Record, value: SequenceNotStr[N] | Missing, /) -> None: ...
 
 
 class Reference(MutableProperty, Generic[L_co]):

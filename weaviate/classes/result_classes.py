@@ -251,7 +251,7 @@ class _FieldReader:
         if isinstance(source, AdditionalField):
             value = source._read(record.additional)
             return value if self._container is None else with_lists(value)
-        return record._resolve(source._property) if source._name in record._data else None
+        return None if record._data.get(source._name) is None else record._resolve(source._property)
 
     def _converted(self, value: Any, owner: Record) -> Any:
         if value is None:

@@ -22,7 +22,7 @@ from weaviate.classes.expressions import (
     UuidListExpression,
     Value,
 )
-from weaviate.classes.property import Codec, GeoCoordinates, MutableProperty, PhoneNumber, TypedProperty
+from weaviate.classes.property import Codec, GeoCoordinates, Missing, MutableProperty, PhoneNumber, TypedProperty
 
 if TYPE_CHECKING:
     from weaviate.classes.property_paths import R
@@ -73,7 +73,7 @@ def _phone(value: Any) -> JsonObject | None:
     return value.to_dict() if isinstance(value, PhoneNumber) else None
 
 
-class Text(TypedProperty):
+class Text(TypedProperty, Generic[Missing]):
     """Declares a `text` property on a typed class. Its value is a `str`."""
 
     data_type = "text"
@@ -87,12 +87,12 @@ class Text(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> TextExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> str | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> str | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: str | None, /) -> None: ...
+        def __set__(self, instance: Record, value: str | Missing, /) -> None: ...
 
 
-class Int(TypedProperty):
+class Int(TypedProperty, Generic[Missing]):
     """An int property. The GraphQL API returns None for a value of more than 32 bits, but `get_by_id` returns it."""
 
     data_type = "int"
@@ -106,12 +106,12 @@ class Int(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> IntExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> int | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> int | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: int | None, /) -> None: ...
+        def __set__(self, instance: Record, value: int | Missing, /) -> None: ...
 
 
-class Number(TypedProperty):
+class Number(TypedProperty, Generic[Missing]):
     """Declares a `number` property on a typed class. Its value is a finite `float`."""
 
     data_type = "number"
@@ -125,12 +125,12 @@ class Number(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> NumberExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> float | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> float | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: float | None, /) -> None: ...
+        def __set__(self, instance: Record, value: float | Missing, /) -> None: ...
 
 
-class Boolean(TypedProperty):
+class Boolean(TypedProperty, Generic[Missing]):
     """Declares a `boolean` property on a typed class. Its value is a `bool`."""
 
     data_type = "boolean"
@@ -144,12 +144,12 @@ class Boolean(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> BooleanExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> bool | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> bool | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: bool | None, /) -> None: ...
+        def __set__(self, instance: Record, value: bool | Missing, /) -> None: ...
 
 
-class Date(TypedProperty):
+class Date(TypedProperty, Generic[Missing]):
     """Declares a `date` property on a typed class. Its value is a `datetime` with a time zone."""
 
     data_type = "date"
@@ -163,12 +163,12 @@ class Date(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> DateExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> datetime.datetime | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> datetime.datetime | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: datetime.datetime | None, /) -> None: ...
+        def __set__(self, instance: Record, value: datetime.datetime | Missing, /) -> None: ...
 
 
-class Uuid(TypedProperty):
+class Uuid(TypedProperty, Generic[Missing]):
     """Declares a property of the data type `uuid` on a typed class. Its value is a `uuid.UUID`."""
 
     data_type = "uuid"
@@ -182,12 +182,12 @@ class Uuid(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> UuidExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> uuid.UUID | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> uuid.UUID | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: uuid.UUID | str | None, /) -> None: ...
+        def __set__(self, instance: Record, value: uuid.UUID | str | Missing, /) -> None: ...
 
 
-class Blob(TypedProperty):
+class Blob(TypedProperty, Generic[Missing]):
     """Declares a `blob` property on a typed class. Its value is `bytes`, which servers store as base64 text."""
 
     data_type = "blob"
@@ -201,18 +201,18 @@ class Blob(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> Value[R, bytes]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> bytes | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> bytes | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: bytes | None, /) -> None: ...
+        def __set__(self, instance: Record, value: bytes | Missing, /) -> None: ...
 
 
-class BlobHash(Text):
+class BlobHash(Text[Missing]):
     """Bytes of which servers store only a hash. Written as base64 text, read as the hash."""
 
     data_type = "blobHash"
 
 
-class Geo(TypedProperty):
+class Geo(TypedProperty, Generic[Missing]):
     """Declares a `geoCoordinates` property on a typed class. Its value is a `GeoCoordinates`."""
 
     data_type = "geoCoordinates"
@@ -226,12 +226,12 @@ class Geo(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> GeoExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> GeoCoordinates | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> GeoCoordinates | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: GeoCoordinates | None, /) -> None: ...
+        def __set__(self, instance: Record, value: GeoCoordinates | Missing, /) -> None: ...
 
 
-class Phone(TypedProperty):
+class Phone(TypedProperty, Generic[Missing]):
     """Declares a `phoneNumber` property on a typed class. Its value is a `PhoneNumber`."""
 
     data_type = "phoneNumber"
@@ -249,12 +249,12 @@ class Phone(TypedProperty):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> PhoneExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> PhoneNumber | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> PhoneNumber | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: PhoneNumber | None, /) -> None: ...
+        def __set__(self, instance: Record, value: PhoneNumber | Missing, /) -> None: ...
 
 
-class ListProperty(MutableProperty, Generic[V, I]):
+class ListProperty(MutableProperty, Generic[V, I, Missing]):
     """A list property. Items have the type `V` when they are read, and may have the type `I` when they are written."""
 
     expression_type: ClassVar[Any] = ListExpression
@@ -287,47 +287,47 @@ class ListProperty(MutableProperty, Generic[V, I]):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> ListExpression[R, I]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> list[V] | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> list[V] | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
-        def __set__(self, instance: Record, value: SequenceNotStr[I] | None, /) -> None: ...
+        def __set__(self, instance: Record, value: SequenceNotStr[I] | Missing, /) -> None: ...
 
 
-class TextList(ListProperty[str, str]):
+class TextList(ListProperty[str, str, Missing]):
     """Declares a `text[]` property on a typed class. Its value is a list of `str`."""
 
     data_type = "text[]"
     codec = Text.codec
 
 
-class IntList(ListProperty[int, int]):
+class IntList(ListProperty[int, int, Missing]):
     """Declares an `int[]` property on a typed class. Its value is a list of `int`."""
 
     data_type = "int[]"
     codec = Int.codec
 
 
-class NumberList(ListProperty[float, float]):
+class NumberList(ListProperty[float, float, Missing]):
     """Declares a `number[]` property on a typed class. Its value is a list of finite `float`."""
 
     data_type = "number[]"
     codec = Number.codec
 
 
-class BooleanList(ListProperty[bool, bool]):
+class BooleanList(ListProperty[bool, bool, Missing]):
     """Declares a `boolean[]` property on a typed class. Its value is a list of `bool`."""
 
     data_type = "boolean[]"
     codec = Boolean.codec
 
 
-class DateList(ListProperty[datetime.datetime, datetime.datetime]):
+class DateList(ListProperty[datetime.datetime, datetime.datetime, Missing]):
     """Declares a `date[]` property on a typed class. Its value is a list of `datetime` with time zones."""
 
     data_type = "date[]"
     codec = Date.codec
 
 
-class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str"]):
+class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str", Missing]):
     """Declares a `uuid[]` property on a typed class. Its value is a list of `uuid.UUID`."""
 
     data_type = "uuid[]"
@@ -341,5 +341,5 @@ class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str"]):
         @overload
         def __get__(self, instance: Behind[R], owner: object, /) -> UuidListExpression[R]: ...
         @overload
-        def __get__(self, instance: Record, owner: object, /) -> list[uuid.UUID] | None: ...
+        def __get__(self, instance: Record, owner: object, /) -> list[uuid.UUID] | Missing: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...

@@ -6,7 +6,7 @@ import datetime
 import re
 import uuid
 from copy import deepcopy
-from functools import lru_cache
+from functools import cache, lru_cache, wraps
 from importlib import import_module
 from types import GenericAlias
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, Never, cast, overload
@@ -48,13 +48,15 @@ def unchecked(value: object) -> Any:
     return value
 
 
-def client_name(module: Mapping[str, Any], name: str) -> Any:
+def client_name(module: Mapping[str, Any], name: str, api: str | None = None) -> Any:
     """Return the runtime value of a name that only a generated module's stub declares, such as `TypedClient`.
 
-    `module` is the globals of the generated module. Raises `AttributeError` if `name` is not one of the stub's names.
+    `module` is the globals of the generated module, and `api` is its package from `--api`. Raises `AttributeError` if
+    `name` is not one of the stub's names.
     """
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
-        return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
+        client = getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
+        return client if api is None or match[2] == "Tenant" else _with_api(client, api, module["__name__"], name)
     if re.fullmatch(r"(Class|Property|Schema)Definition", name):
         return _dict_type(name, None)
     match = re.fullmatch(r"(\w+?)(Data|NearImage|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
@@ -72,6 +74,19 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
         home = import_module("...aio.query" if is_async else f"...gql.{match[3].lower()}", __name__)
         return getattr(home, f"{'Async' if is_async else ''}{match[3]}Builder")
     raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")
+
+
+@cache
+def _with_api(client: Any, api: str, module: str, name: str) -> type:
+    """Return a subclass of `client` whose argument `api` defaults to the package `api`. Pickles find it in `module`."""
+
+    @wraps(client.__init__)
+    def initialize(self: object, *arguments: Any, **options: Any) -> None:
+        if options.keys().isdisjoint({"api", "query_types", "rest"}):
+            options["api"] = import_module(api)
+        client.__init__(self, *arguments, **options)
+
+    return type(name, (client,), {"__init__": initialize, "__module__": module, "__doc__": client.__doc__})
 
 
 def _plain_names(model: Any) -> Any:

@@ -12,7 +12,7 @@ from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object, pop_references, row_names
+from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
 from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
@@ -157,6 +157,7 @@ class DataObject:
         given, uuid = self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         return self._connection.run(objects.create_object(body, level, data_object))
 
@@ -197,6 +198,7 @@ class DataObject:
         given, uuid = self._given(data_object, class_name, uuid, only_given=True)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         self._connection.run(objects.update_object(body, references, level, data_object))
@@ -230,6 +232,7 @@ class DataObject:
         given, uuid = self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
+        check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         self._connection.run(objects.replace_object(body, level, data_object))
 
@@ -527,6 +530,10 @@ class DataObject:
         given, uuid = self._given(data_object, class_name, uuid, is_stored=False)
         tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
+        try:
+            check_required(body["properties"], data_object, class_name)
+        except ValueError as error:
+            return cast("responses.Validation", {"error": [{"message": str(error)}], "valid": False})
         return cast("responses.Validation", self._connection.run(objects.validate_object(body)))
 
     def _given(

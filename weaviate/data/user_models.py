@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from weaviate.classes.row_names import RowNames
     from weaviate.connect.base_connection import BaseConnection
@@ -56,6 +56,25 @@ def row_names(class_name: object, connection: BaseConnection) -> RowNames | None
     from weaviate.classes.row_names import RowNames
 
     return RowNames(class_name, connection)
+
+
+def has_required(class_name: object) -> bool:
+    """Return True for a typed class that has required properties, also inside its nested objects."""
+    return bool(getattr(class_name, "_checked", None))
+
+
+def check_required(
+    properties: Mapping[str, Any], data_object: object, class_name: object, *, is_update: bool = False
+) -> None:
+    """Raise `ValueError` if the `properties` of a write leave a required property without a value.
+
+    The typed class is that of `data_object`, or else `class_name`. Without a typed class, nothing is required.
+    """
+    model: Any = type(data_object) if isinstance(data_object, TypedClass) else class_name
+    if has_required(model):
+        from weaviate.classes.required import check_values
+
+        check_values(model, properties, is_update=is_update)
 
 
 def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:

@@ -21,7 +21,7 @@ from weaviate._core.uuids import CONTENT
 from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
-from weaviate.data.user_models import row_names
+from weaviate.data.user_models import check_required, row_names
 from weaviate.files.class_setup import set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
@@ -451,6 +451,8 @@ class RowImport:
         """Convert a chunk of rows to objects. Move the objects to `ready`, or buffer them if they need a lookup."""
         reader = destination.reader
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
+        if (self.request.row_names or part.items) and not self.request.patches:
+            _fail_incomplete_rows(read, self.request)
         for note in destination.plan.decimals.notes.values():
             self.say(note)
         if not destination.class_name:
@@ -538,6 +540,17 @@ class RowImport:
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.uuids.has_key or self._other_destinations):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
+
+
+def _fail_incomplete_rows(read: ReadPart, request: ImportRequest) -> None:
+    """Put an error in place of the properties of each row that lacks a required property of its typed class."""
+    items = read.part.items
+    for position, (values, uuid, _) in enumerate(read.entries):
+        if not isinstance(values, Exception):
+            try:
+                check_required(values, items[position] if items else None, request.given_class)
+            except ValueError as error:
+                read.entries[position] = error, uuid, None
 
 
 def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:

@@ -24,7 +24,7 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import expect
 from weaviate.data import object_origin, objects
-from weaviate.data.user_models import is_pydantic, model_properties
+from weaviate.data.user_models import check_required, is_pydantic, model_properties
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 from weaviate.files.column_names import ALL_NAMED
 from weaviate.files.import_report import Note
@@ -144,12 +144,14 @@ class Changes:
             body, references = objects.update_body(typed, request.class_name, key_uuid, vector, tenant)
             change = Change(number, self._without_null_texts(body), references, typed)
             self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
+            check_required(body["properties"], typed, request.given_class, is_update=True)
             return change
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
         creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
         properties, vectors = self._patch_values(read, position, item, creation)
         self._check_names(properties, is_closed=self._plan.is_closed)
+        check_required(properties, item, request.given_class, is_update=True)
         if self._plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
             self._check_names(creation["properties"], is_closed=False)
         if self._definition is not None and "vector" in properties.keys() - self._known.keys():
@@ -227,6 +229,7 @@ class Changes:
     def _creation(self, change: Change) -> JsonObject:
         """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
         body = self._without_null_texts(_creation_body(change))
+        check_required(body["properties"], change.typed, self._request.given_class)
         if self._request.is_strict:
             self._check_names(body["properties"], is_closed=True)
         return body

@@ -125,6 +125,10 @@ class QueryBuilder(ABC, Generic[Answer]):
         yield from ()
         return self
 
+    def _required_properties(self, name: str) -> frozenset[str]:  # noqa: ARG002 - typed queries use it
+        """Return the properties that every object has, in the part of the query with this class name or alias."""
+        return frozenset()
+
     def _read(self, answer: JsonObject) -> Answer:
         """Convert the server's answer to the result of `do`."""
         return cast("Answer", answer)

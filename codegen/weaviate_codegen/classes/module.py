@@ -8,7 +8,7 @@ import textwrap
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import settings_text
-from weaviate_codegen.classes.query_types import WIDTH, nested_types, property_type, selection_methods
+from weaviate_codegen.classes.query_types import WIDTH, nested_types, property_type, selection_methods, with_requirement
 from weaviate_codegen.classes.schema import forward_name
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header
@@ -31,18 +31,20 @@ from weaviate import classes as wv
 _CLIENT_NAMES = '''\
 def __getattr__(name: str) -> typing.Any:
     """Return `TypedClient` and the other names that the stub file beside this module declares."""
-    return wv.client_name(globals(), name)
+    return wv.client_name(globals(), name{api})
 '''
 
 
-def module(classes: Sequence[Class], *, with_client: bool = False) -> str:
-    """Return the source code of a module with these classes and `verify`."""
+def module(classes: Sequence[Class], *, with_client: bool = False, api: str | None = None) -> str:
+    """Return the source code of a module with these classes and `verify`. `api` is the package of its clients."""
     parts = [header("classes") + _INTRODUCTION + "\n" + _exports(classes)]
     for item in classes:
         parts += class_sources(item)
     models = "".join(f"    {item.identifier},\n" for item in classes)
     parts.append(f"verify = wv.Verifier(\n{models})\n")
-    return "\n\n".join([*parts, *([_CLIENT_NAMES] if with_client else [])])
+    if with_client:
+        parts.append(_CLIENT_NAMES.format(api="" if api is None else f', api="{api}"'))
+    return "\n\n".join(parts)
 
 
 def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:
@@ -136,9 +138,9 @@ def _properties(properties: Iterable[Property], owner: Class | None, *, is_stub:
     """Return the lines that declare the properties of a class, or without `owner` those of a nested object."""
     lines: list[str] = []
     for item in properties:
-        type_ = f"wv.{item.type}" if owner is None else property_type(item, owner)
+        type_ = with_requirement(f"wv.{item.type}", item) if owner is None else property_type(item, owner)
         start = f"    {item.attribute}: {type_} = {type_.partition('[')[0]}("
-        arguments = [f'"{item.name}"', *item.arguments]
+        arguments = [f'"{item.name}"', *item.arguments, *["required=True"] * item.is_required]
         if is_stub:
             lines.append(f"    {item.attribute}: {type_} = ...")
         elif len(start) + len(", ".join(arguments)) + 1 <= WIDTH:

@@ -21,17 +21,20 @@ class _Declared:
     is_nested: bool
     types: dict[str, str] = field(default_factory=dict[str, str])
     attributes: set[tuple[str, str]] = field(default_factory=set[tuple[str, str]])
+    required: set[str] = field(default_factory=set[str])
     settings: dict[str, Any] | None = None
     rest: list[str] = field(default_factory=list[str])
 
     def add(self, line: ast.stmt, bases: Mapping[str, ast.expr]) -> None:
         """Read a statement of the class. `bases` has the first base of each class of the module."""
         match line:
-            case ast.AnnAssign(ast.Name(attribute), annotation, ast.Call(args=[ast.Constant(name), *others])):
+            case ast.AnnAssign(ast.Name(attribute), annotation, ast.Call(args=[ast.Constant(name), *others]) as call):
                 name = name if self.is_nested else stored_name(str(name))
                 self.types[str(name)] = _plain_type(bases.get(ast.unparse(annotation), annotation))
                 self.attributes.add((attribute, str(name)))
                 self.rest += map(ast.dump, others)
+                if any(each.arg == "required" for each in call.keywords):
+                    self.required.add(str(name))
             case ast.AnnAssign(ast.Name(attribute), _, ast.Name(first)):
                 self.attributes.add((attribute, dict(self.attributes).get(first, "")))
             case ast.Assign([ast.Name("__settings__")], ast.Constant(text)):
@@ -45,8 +48,8 @@ class _Declared:
 
 
 def _plain_type(annotation: ast.expr) -> str:
-    """Return the type of a property, without what `--strict` adds to it."""
-    text = re.sub(r"(, |\[)typing\.Literal\[.*", "", ast.unparse(annotation))
+    """Return the type of a property, without what `--strict` and `--required` add to it."""
+    text = re.sub(r"(, |\[)(typing\.Literal\[|wv\.Required\]).*", "", ast.unparse(annotation))
     text = re.sub(r"wv\.(strict\.)?|\b_Class", "", text)
     return "Text" if text == "Words" else text + "]" * (text.count("[") - text.count("]"))
 
@@ -67,6 +70,11 @@ def differences(old: str, new: str) -> list[str]:
             f"{name}.{item} is {theirs[item]} in the schema, {type_} in the module"
             for item, type_ in mine.items()
             if theirs.get(item, type_) != type_
+        ]
+        lines += [
+            f"{name}.{item} is {'required' if item in here[name].required else 'not required'} in the module, "
+            f"but --required {'does not name' if item in here[name].required else 'names'} it"
+            for item in (here[name].required ^ there[name].required) & mine.keys() & theirs.keys()
         ]
     if lines:
         return sorted(lines)

@@ -21,15 +21,22 @@ def property_type(item: Property, owner: Class, place: str = "") -> str:
     if kind.startswith("Object"):
         return f"_{targets}NestedProperty"
     if not owner.is_strict:
-        return f"wv.{item.type}"
+        return with_requirement(f"wv.{item.type}", item)
     tag = _tag(place or owner.name, item)
     if kind == "Reference":
         return f"wv.strict.Reference[{targets}, {tag}]"
     if kind == "Blob":
-        return f"wv.strict.Blob[{tag}]"
+        return with_requirement(f"wv.strict.Blob[{tag}]", item)
     if kind == "Text" and item.tokenization != "field":
         kind = "Words"
-    return f"wv.strict.{kind}[{tag}, _{owner.identifier}Properties]"
+    return with_requirement(f"wv.strict.{kind}[{tag}, _{owner.identifier}Properties]", item)
+
+
+def with_requirement(type_: str, item: Property) -> str:
+    """Return the annotation `type_`, for a required property with `wv.Required` as its last argument."""
+    if not item.is_required:
+        return type_
+    return f"{type_.removesuffix(']')}, wv.Required]" if type_.endswith("]") else f"{type_}[wv.Required]"
 
 
 def nested_types(owner: Class, *, is_stub: bool) -> Iterator[str]:
@@ -91,7 +98,7 @@ def _nested_property(item: Property, owner: Class, *, is_stub: bool) -> str:
     forms = [
         ("None", "type[wv.R]", _path(item, owner, f"{tag} | wv.strict.Id")),
         (behind, "object", _path(item, owner, f"{tag} | wv.strict.Via")),
-        (instance, "object", f"{value} | None"),
+        (instance, "object", value if item.is_required else f"{value} | None"),
         ("typing.Any", "object", "typing.Any"),
     ]
     *overloads, general = (
@@ -99,6 +106,7 @@ def _nested_property(item: Property, owner: Class, *, is_stub: bool) -> str:
         for given, class_, returns in forms
     )
     methods = _overloads(overloads, general, is_stub=is_stub)
+    base = with_requirement(base, item)
     lines = [f"class {property_type(item, owner)}({base}):", f'    """The property {owner.name}.{item.name}."""']
     return "\n".join([*lines, *_for_checkers(methods)]) + "\n"
 

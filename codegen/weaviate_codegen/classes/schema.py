@@ -53,6 +53,7 @@ class Property:
     description: str
     old_attribute: str = ""
     tokenization: str = "word"
+    is_required: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -97,7 +97,7 @@ def write_module(
         if api := api or earlier:
             check_api(api, beside)
         replace_file(beside, stub(classes, api).encode())
-    replace_file(out, module(classes, with_client=with_client).encode())
+    replace_file(out, module(classes, with_client=with_client, api=api).encode())
 
 
 def check_module(
@@ -127,7 +127,14 @@ def _digest(classes: Sequence[Class]) -> str:
         for item in classes
         for part in item.parts
     ]
-    return f"# Schema: {hashlib.sha256(repr(facts).encode()).hexdigest()[:16]}\n"
+    required = [
+        (part.identifier, each.name)
+        for item in classes
+        for part in item.parts
+        for each in part.properties
+        if each.is_required
+    ]
+    return f"# Schema: {hashlib.sha256(repr([*facts, *required]).encode()).hexdigest()[:16]}\n"
 
 
 def stub(classes: Sequence[Class], api: str | None = None) -> str:

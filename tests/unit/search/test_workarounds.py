@@ -250,6 +250,7 @@ def test_a_slow_sort_is_logged_once_for_a_large_class(server, size, caplog):
     texts = caplog.messages
     assert len(texts) == (size >= 20_000)
     assert all("indexNullState" in text and "with_options(repairs=False)" in text for text in texts)
+    assert all("--required Offer.price" in text for text in texts)
     assert sum("Aggregate" in str(body) for body in server.bodies()) == 1
 
 

@@ -21,7 +21,6 @@ from weaviate._query.conditions import (
     has_any_value,
     is_descending,
     narrowed,
-    needs_value,
     property_of,
     read_whole,
 )
@@ -145,7 +144,7 @@ def up_to_end_of_page(request: ClassRequest, sorted_by: IndexedProperty, server:
     """
     with_value = sorted_by.with_value(server)
     # In ascending order, the objects without a value come first.
-    needs_nulls = not is_descending(request.keys[0]) and not needs_value(request.where, sorted_by.name)
+    needs_nulls = not is_descending(request.keys[0]) and request.may_lack(sorted_by.name)
     if needs_nulls and with_value is None:
         return request
     bound = yield from bound_of_page(request, sorted_by, request.where, server)

@@ -16,7 +16,6 @@ from weaviate._query.conditions import (
     is_descending,
     lone_range,
     narrowed,
-    needs_value,
     no_object,
     operators_in,
     property_of,
@@ -68,8 +67,10 @@ class TiesOfShards(Workaround):
             if sorted_by is not None and sorted_by.is_filterable:
                 request = yield from up_to_end_of_page(request, sorted_by, self.server)
                 remedy = f"It is fast if few objects have the same {sorted_by.name}, or none at all."
-                if not is_descending(request.keys[0]) and sorted_by.with_value(self.server) is None:
+                needs_nulls = not is_descending(request.keys[0]) and request.may_lack(sorted_by.name)
+                if needs_nulls and sorted_by.with_value(self.server) is None:
                     remedy += " An ascending sort also needs indexNullState on the class, or indexRangeFilters."
+                    remedy += _advice_to_require(request)
                 yield from self.server.warn_if_slow(remedy, request.where)
         return (yield from rows_of(request.changed(sort=[*request.keys, sort_key("_id")])))
 
@@ -108,7 +109,7 @@ class AscendingSort(Workaround):
             return (yield from rows_of(_with_repeated_key(request)))
         with_value = sorted_by.with_value(self.server)
         if with_value is None:
-            yield from self.server.warn_if_slow(self._remedy(sorted_by), request.where)
+            yield from self.server.warn_if_slow(self._remedy(sorted_by) + _advice_to_require(request), request.where)
             return (yield from rows_of(_with_repeated_key(request)))
         rewritten = yield from self._with_index(request, sorted_by, with_value)
         return (yield from rows_of(rewritten))
@@ -144,7 +145,7 @@ class AscendingSort(Workaround):
                 if not missing:
                     return request
         remedy = "Setting indexNullState on the class and the permission read_collections make it fast."
-        yield from self.server.warn_if_slow(remedy, request.where)
+        yield from self.server.warn_if_slow(remedy + _advice_to_require(request), request.where)
         return _with_repeated_key(request)
 
     def _count_missing(self, request: ClassRequest, with_value: JsonObject) -> StageFlow[int]:
@@ -208,7 +209,7 @@ class DescendingSort(Workaround):
         if is_complete:
             return rows
         remedy = f"It looks for those without {name}. A filter that leaves them out avoids that."
-        yield from self.server.warn_if_slow(remedy, request.where)
+        yield from self.server.warn_if_slow(remedy + _advice_to_require(request), request.where)
         # Both answers cover the same positions, even if objects have expired, but they may order ties differently. So
         # the objects with a value come from the first answer, as they do on the other pages.
         whole = yield from rows_of(_with_repeated_key(request))
@@ -294,7 +295,13 @@ def _may_lose_objects(request: ClassRequest) -> bool:
     if len(request.keys) != 1 or request.searches:
         return False
     name = property_of(request.keys[0])
-    return name is not None and name not in METADATA and not needs_value(request.where, name)
+    return name is not None and name not in METADATA and request.may_lack(name)
+
+
+def _advice_to_require(request: ClassRequest) -> str:
+    """Return the sentence of a warning that says how to declare that no object lacks the sort property."""
+    place = f"{request.class_name}.{property_of(request.keys[0])}"
+    return f" If every object has a value, query a typed class from `weaviate-codegen classes --required {place}`."
 
 
 def _with_repeated_key(request: ClassRequest) -> ClassRequest:

@@ -1,0 +1,144 @@
+"""`--required`: the names that it takes, `--check`, and the types that checkers see."""
+
+import json
+import types
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main
+
+from tests.typing import checkers
+
+LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
+
+
+@pytest.fixture
+def generate(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def generate(*required, options=(), out="made.py"):
+        names = [f"--required={name}" for name in required]
+        return main(["classes", "--schema", str(LIBRARY), "--out", out, *names, *options])
+
+    return generate
+
+
+def load():
+    module = types.ModuleType("made")
+    exec(Path("made.py").read_bytes(), vars(module))
+    return module
+
+
+@pytest.mark.parametrize("name", ["Article.wordCount", "Article.word_count", "article.wordCount", "Article.*"])
+@pytest.mark.parametrize("options", [[], ["--strict"]], ids=["plain", "strict"])
+def test_a_property_is_named_as_on_the_server_or_in_python(generate, name, options):
+    assert generate(name, options=options) == 0
+
+    with pytest.raises(ValueError, match=r"Article\.word_count is required, so it can't be None"):
+        load().Article(word_count=None)
+
+
+def test_a_star_leaves_out_references_nested_properties_and_other_classes(generate):
+    generate("Article.*")
+    made = load()
+
+    assert made.Article().has_authors is None
+    assert made.ArticleDetails().isbn is None
+    assert made.Author().name is None
+
+
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [
+        ("title", "expected Class.property or Class.*"),
+        ("Article.", "expected Class.property or Class.*"),
+        ("Articel.title", "the schema has no class Articel, did you mean 'Article'?"),
+        ("Articel.*", "the schema has no class Articel"),
+        ("Article.titel", "Article has no property 'titel', did you mean 'title'?"),
+        ("Article.details.zzz", "Article.details has no property 'zzz': it has "),
+        ("Article.title.*", "Article.title is not a nested object"),
+        ("Article.hasAuthors", "a cross-reference can't be required"),
+    ],
+)
+def test_a_wrong_name_is_an_error_and_writes_nothing(generate, capsys, name, message):
+    assert generate(name) == 1
+
+    assert f"--required {name}: {message}" in capsys.readouterr().err
+    assert not Path("made.py").exists()
+
+
+@pytest.mark.parametrize("options", [[], ["--strict"]], ids=["plain", "strict"])
+def test_check_reports_each_property_that_became_required_or_optional(generate, capsys, options):
+    before = ["Article.title", "Article.details", "Article.cover"]
+    generate(*before, options=options)
+
+    assert generate(*before, options=["--check"]) == 0
+    assert generate("Article.cover", "Article.details.isbn", options=["--check"]) == 1
+    assert capsys.readouterr().out.splitlines() == [
+        "Article.details is required in the module, but --required does not name it",
+        "Article.title is required in the module, but --required does not name it",
+        "ArticleDetails.isbn is not required in the module, but --required names it",
+    ]
+
+
+def test_check_reports_a_stub_with_other_required_properties(generate, capsys):
+    generate(options=["--client"])
+    stale = Path("made.pyi").read_bytes()
+    generate("Article.title")
+    assert generate("Article.title", options=["--check"]) == 0
+
+    Path("made.pyi").write_bytes(stale)
+
+    assert generate("Article.title", options=["--check"]) == 1
+    assert capsys.readouterr().out == "differs  made.pyi\n"
+
+
+def test_a_project_lists_its_required_properties(generate):
+    generate("Article.title", "Author.*", out="by_options.py")
+    Path("pyproject.toml").write_text(
+        f"[tool.weaviate-codegen.classes]\nschema = {json.dumps(str(LIBRARY))}\nout = 'made.py'\n"
+        "required = ['Article.title', 'Author.*']\n"
+    )
+
+    assert main([]) == 0
+    assert Path("made.py").read_text() == Path("by_options.py").read_text()
+
+
+PROGRAM = """\
+import datetime
+from typing import assert_type
+
+import weaviate
+from {module} import Article, ArticleChapters, Author
+
+client = weaviate.Client(":memory:")
+for article in client.query.get(Article).with_sort(Article.word_count.asc()).do():
+    assert_type(article.title, str)
+    assert_type(article.word_count, int)
+    assert_type(article.published_at, datetime.datetime)
+    assert_type(article.tags, list[str])
+    assert_type(article.chapters, list[ArticleChapters])
+    assert_type(article.details.isbn, str)
+    assert_type(article.details.price, float | None)
+    article.title = None  # refused
+    article.details = None  # refused
+assert_type(Author().name, str | None)
+client.data_object.update(Article(word_count=3), uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
+Article(title=None)  # refused
+"""
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("check", [checkers.mypy, checkers.basedpyright])
+def test_checkers_know_that_a_required_property_is_not_none(generate, tmp_path, check):
+    modules = {"required_plain": [], "required_strict": ["--strict"], "required_stub": ["--strict", "--client"]}
+    for module, options in modules.items():
+        generate("Article.*", "Article.details.isbn", options=options, out=f"{module}.py")
+        Path(f"uses_{module}.py").write_text(PROGRAM.format(module=module))
+    programs = [f"uses_{module}.py" for module in modules]
+
+    messages = check(tmp_path, *programs, "required_plain.py", "required_strict.py")
+
+    refused = [number for number, line in enumerate(PROGRAM.splitlines(), 1) if line.endswith("# refused")]
+    found = {(message.file, message.line) for message in messages if message.is_error}
+    assert found == {(program, line) for program in programs for line in refused}, messages

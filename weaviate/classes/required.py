@@ -1,0 +1,73 @@
+"""The rule for required properties, which `weaviate-codegen classes --required` declares.
+
+Servers know no such rule. So the client checks each write to a typed class, and each value that a program reads.
+Only None and a missing key count as no value. An empty text, list or nested object is a value.
+"""
+
+# The modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import property_name_of
+from weaviate.exceptions import ResultValueError
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from weaviate.classes.property import TypedProperty
+    from weaviate.classes.record import Model, Record
+
+
+def is_or_has_required(property_: TypedProperty) -> bool:
+    """Return True for a required property, and for a nested object with a required property at any depth."""
+    nested: type[Record] | None = getattr(property_, "kind", None)
+    return property_.is_required or bool(nested and nested._checked)
+
+
+def check_values(model: type[Model], values: Mapping[str, Any], *, is_update: bool = False) -> None:
+    """Raise `ValueError` if the values of a write, by the server's names, leave a required property without a value.
+
+    An update may leave out properties. But it replaces a nested object as a whole, so that must be complete.
+    """
+    if any(item.name not in values for item in model._checked):  # servers store the key "Title" as `title`
+        values = {property_name_of(str(key)): value for key, value in values.items()}
+    for property_ in model._checked:
+        if not is_update:
+            _check_value(property_, values.get(property_.name), _write_error)
+        elif property_.name in values:
+            _check_value(property_, values[property_.name], removal_error)
+
+
+def _check_value(property_: TypedProperty, value: Any, error: Callable[[TypedProperty], ValueError]) -> None:
+    if value is None and property_.is_required:
+        raise error(property_)
+    if nested := getattr(property_, "kind", None):
+        for item in filter(is_mapping, value if is_list_or_tuple(value) else [value]):
+            for inner in nested._checked:
+                _check_value(inner, item.get(inner.name), _write_error)
+
+
+def _write_error(property_: TypedProperty) -> ValueError:
+    return ValueError(f"{_rule(property_)}, but the object has no value for it: give it one")
+
+
+def removal_error(property_: TypedProperty) -> ValueError:
+    """Create the error for an update or an assignment that sets a required property to None."""
+    return ValueError(f"{_rule(property_)}, so it can't be None: give it a value, or leave it out")
+
+
+def read_error(property_: TypedProperty, uuid: str | None) -> ResultValueError:
+    """Create the error for reading a required property that has no value. `uuid` is that of the object, if known."""
+    subject = "this object" if uuid is None else f"the object {uuid}"
+    message = f"{_rule(property_)}, but {subject} has no value for it: give it one, or remove it from --required"
+    if property_.data_type == "int":
+        message += ". GraphQL also returns no value for an int of more than 32 bits, which get_by_id can read"
+    return ResultValueError(message)
+
+
+def _rule(property_: TypedProperty) -> str:
+    return f"{property_.owner}.{property_.attribute} is required"
