@@ -83,6 +83,7 @@ TABLES = (
         (
             Work("10 rows, sorted", 15, 5),
             Work("10 rows, sorted, with indexNullState", 15, 10),
+            Work("10 rows, sorted by a required property", 15, 10),
             Work("10 rows, newest first", 15, 10),
         ),
         has_products=True,

@@ -88,6 +88,20 @@ def _check_page(objects: Sequence[object]) -> None:
         sys.exit(f"a page has {len(objects)} objects")
 
 
+@cache
+def _product_class() -> Any:
+    """Return the typed class that `weaviate-codegen classes --required Product.number` would write."""
+    wv = import_module("weaviate.classes")
+    properties = {"additional": wv.Additional(), "title": wv.Text("title"), "number": wv.Int("number", required=True)}
+    return type("Product", (wv.Model,), {"__collection__": "Product", **properties})
+
+
+def _first_typed_rows(client: Any) -> Any:
+    product = _product_class()
+    query = client.query.get(product, [product.title, product.number])
+    return query.with_sort(product.number.asc()).with_limit(10).do()
+
+
 def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]]:
     weaviate, url = import_module("weaviate"), f"http://127.0.0.1:{port}"
     api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
@@ -133,6 +147,7 @@ def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]
         "10 rows near a vector": lambda: near().do(),
         "10 rows, sorted": lambda: first_rows("Product", "number", "asc"),
         "10 rows, sorted, with indexNullState": lambda: first_rows("NullIndexed", "number", "asc"),
+        "10 rows, sorted by a required property": partial(_first_typed_rows, client),
         "10 rows, newest first": lambda: first_rows("Product", "added", "desc"),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1,000 rows": lambda: rows(1000).do(),
@@ -189,6 +204,7 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
         "10 rows near a vector": near,
         "10 rows, sorted": lambda: first_rows(products, "number", ascending=True),
         "10 rows, sorted, with indexNullState": lambda: first_rows(null_indexed, "number", ascending=True),
+        "10 rows, sorted by a required property": lambda: first_rows(products, "number", ascending=True),
         "10 rows, newest first": lambda: first_rows(products, "added", ascending=False),
         "count": lambda: articles.aggregate.over_all(total_count=True),
         "1,000 rows": lambda: rows(1000),
