@@ -8,6 +8,7 @@ installed, connections without a proxy use the faster classes in `speedups.py`.
 from __future__ import annotations
 
 import os
+import sys
 import threading
 import zlib
 from contextlib import closing
@@ -26,6 +27,7 @@ from weaviate.connect.transport import Response, request_error, short_waits, sho
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from ssl import SSLContext
 
     from weaviate.connect.async_streams import AsyncBackend
@@ -240,8 +242,13 @@ class HttpTransport(HttpTranslation):
             pool = self._pools.setdefault(os.getpid(), _Pool(self._max_connections, self._keep_alive))
         return pool
 
-    def __del__(self) -> None:
-        self.close()
+    def __del__(self, is_finalizing: Callable[[], bool] = sys.is_finalizing) -> None:
+        try:
+            self.close()
+        except (AttributeError, NameError, TypeError):
+            # At exit, Python may have cleared the globals of modules, also of this one. The system closes the sockets.
+            if not is_finalizing():
+                raise
 
     def __getstate__(self) -> dict[str, Any]:
         return {**self.__dict__, "_pools": {}}

@@ -599,3 +599,21 @@ def test_no_log_or_error_shows_a_secret(kind, caplog):
 
     assert "s3cret" not in f"{caught.value} {caught.value!r} {caught.value.__cause__!r} {transport!r}"
     assert "s3cret" not in "".join(f"{vars(record)} {record.getMessage()}" for record in caplog.records)
+
+
+@pytest.mark.tools
+def test_a_program_with_an_open_connection_ends_quietly_whatever_python_clears_first():
+    program = """
+        import atexit, sys
+        from weaviate.connect import Deadline, Request, http, pool
+        from weaviate.connect.encoding import ServerUrl
+
+        transport = http.HttpTransport(ServerUrl.parse(sys.argv[1]))
+        transport.send(Request("GET", "/"), Deadline())
+        atexit.register(vars(pool).update, math=None, time=None)  # as it happens in a program packed by PyInstaller
+    """
+    with Loopback(respond()) as server:
+        command = [sys.executable, "-c", textwrap.dedent(program), server.url]
+        done = subprocess.run(command, capture_output=True, text=True, check=True)
+
+    assert "Traceback" not in done.stderr
