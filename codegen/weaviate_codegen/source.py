@@ -5,8 +5,6 @@ from __future__ import annotations
 import asyncio
 import ipaddress
 import json
-import os
-import re
 import ssl
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -18,7 +16,7 @@ from urllib.request import getproxies
 import httpx2
 
 from weaviate._core.python_schema import is_python_schema, load_python_schema
-from weaviate._core.terminal import unset_variable
+from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
 from weaviate_codegen.errors import CodegenError
 
 if TYPE_CHECKING:
@@ -28,8 +26,6 @@ TOTAL_SECONDS = 60.0
 MAX_BYTES = 64 * 2**20
 MAX_REASON = 300
 """The number of characters that are shown of an error message from the server."""
-
-_HEADER = re.compile(r"([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([^\r\n\0]*)", re.ASCII)
 
 _FILE_HINT = (
     ". For a file of local mode, run `weaviate schema show --url FILE --json > schema.json`, "
@@ -48,26 +44,26 @@ class Access:
 def add_source_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the options of commands that send requests to a server."""
     parser.add_argument("--api-key-env", metavar="NAME", help="environment variable with the server's API key")
-    parser.add_argument(
-        "--header", metavar="'NAME: VALUE'", action="append", default=[], help="a header to send; can be repeated"
-    )
+    parser.add_argument("--header", metavar="'NAME: VALUE'", action="append", default=[], help=HEADER_HELP)
     parser.add_argument("--ca", metavar="FILE", type=Path, help="certificate authority to trust")
 
 
 def access(args: argparse.Namespace) -> Access:
     """Read the options of `add_source_arguments`."""
     headers: list[tuple[str, str]] = []
-    name: str | None = args.api_key_env
-    if name is not None:
-        key = os.environ.get(name, "").strip()
-        if not key:
-            raise CodegenError(f"--api-key-env: {unset_variable(name)}")
-        headers.append(("Authorization", f"Bearer {key}"))
+    if args.api_key_env is not None:
+        try:
+            headers.append(("Authorization", f"Bearer {read_variable(args.api_key_env)}"))
+        except ValueError as error:
+            raise CodegenError(f"--api-key-env: {error}") from None
     for position, text in enumerate(args.header, start=1):
-        match = _HEADER.fullmatch(text)
-        if match is None:
+        try:
+            header = read_header(text, keeps_dollars=True)  # releases up to 0.6.0 sent each "$" as it is
+        except ValueError as error:
+            raise CodegenError(f"--header: {error}") from None
+        if header is None:
             raise CodegenError(f"--header: number {position} does not have the form 'Name: value'")
-        headers.append((match[1], match[2].strip()))
+        headers.append(header)
     return Access(tuple(headers), args.ca)
 
 
@@ -148,7 +144,8 @@ def _request(method: str, url: str, access: Access, body: bytes | None = None) -
     except TimeoutError as error:
         raise CodegenError(f"timed out after {TOTAL_SECONDS:g} seconds", url) from error
     except httpx2.ConnectError as error:
-        raise CodegenError(f"cannot connect to the server: {error}", url) from error
+        advice = ". Give the file of its certificate authority with --ca" if "issuer certificate" in str(error) else ""
+        raise CodegenError(f"cannot connect to the server: {error}{advice}", url) from error
     except httpx2.HTTPError as error:
         raise CodegenError(f"request failed: {error}", url) from error
     if response.status_code == 200:

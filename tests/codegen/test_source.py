@@ -96,6 +96,29 @@ def test_the_key_and_headers_are_sent(server, monkeypatch):
     assert (headers["Authorization"], headers["X-A"], headers["X-D"]) == ("Bearer secret", "b: c", "e")
 
 
+@pytest.mark.parametrize(
+    ("value", "sent"), [("Bearer $MY_KEY", "Bearer secret"), ("${MY_KEY}s", "secrets"), ("pa$word$", "pa$word$")]
+)
+def test_variables_in_a_header_are_read_from_the_environment(server, monkeypatch, value, sent):
+    monkeypatch.setenv("MY_KEY", "secret")
+
+    fetch_json(server.url, options("--header", f"X-Key: {value}"))
+
+    assert server.requests[0][2]["X-Key"] == sent
+
+
+@pytest.mark.parametrize(
+    ("value", "complaint"), [("", "is not set"), ("secret\nX-B: c", "contains control characters")]
+)
+def test_a_variable_in_a_header_must_have_a_valid_value(monkeypatch, value, complaint):
+    monkeypatch.setenv("MY_KEY", value)
+
+    with pytest.raises(CodegenError, match=f"--header: the environment variable MY_KEY {complaint}") as caught:
+        options("--header", "X-Key: $MY_KEY")
+
+    assert "secret" not in str(caught.value)
+
+
 def test_post(server):
     assert post_json(f"{server.url}/v1/graphql", {"query": "{ä}"}, Access((("X-A", "b"),))) == {"ok": True}
 

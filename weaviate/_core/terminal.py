@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import re
 import sys
 from contextlib import contextmanager
@@ -18,7 +19,11 @@ if TYPE_CHECKING:
 _SECRET_OPTION = re.compile(r"-[\w-]*(api|key|token|secret|password)[\w-]*", re.IGNORECASE)
 _HEADER_OPTION = re.compile(r"-H|-[\w-]*head[\w-]*")
 _PASSWORD_IN_URL = re.compile(r"(?:\w+://)?[^/:@]*:(?!//)(.+)@")
+_HEADER = re.compile(r"([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([^\r\n\0]*)", re.ASCII)
+_VARIABLE = re.compile(r"\$(\w+)|\$\{(\w+)\}", re.ASCII)
 _VARIABLE_NAME = re.compile(r"[A-Z]{1,12}\d?(_[A-Z]{0,12}\d?)*")
+
+HEADER_HELP = "a header to send; can be repeated. $VARIABLE in the value is read from the environment"
 
 
 class CommandParser(argparse.ArgumentParser):
@@ -62,14 +67,37 @@ def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool =
     return message
 
 
-def unset_variable(name: str) -> str:
-    """Return the error message for an environment variable that is not set.
+def read_variable(name: str) -> str:
+    """Return the value of an environment variable for a header. Raises `ValueError` if it is not set or not valid.
 
-    `name` is shown only if it looks like a variable name, because the user may have passed the key itself.
+    The error shows `name` only if it looks like a variable name, because the user may have passed the key itself.
     """
+    value = os.environ.get(name, "").strip()
+    if not (value.isascii() and value.replace("\t", " ").isprintable()):
+        raise ValueError(f"the environment variable {name} contains control characters or non-ASCII characters")
+    if value:
+        return value
     if _VARIABLE_NAME.fullmatch(name):
-        return f"the environment variable {name} is not set"
-    return "the environment variable is not set: give its name, such as WEAVIATE_API_KEY, and not the key itself"
+        raise ValueError(f"the environment variable {name} is not set")
+    raise ValueError(
+        "the environment variable is not set: give its name, such as WEAVIATE_API_KEY, and not the key itself"
+    )
+
+
+def read_header(text: str, *, keeps_dollars: bool = False) -> tuple[str, str] | None:
+    """Split "Name: value", and replace $VARIABLE and ${VARIABLE} in the value. Return None for a text of another form.
+
+    Raises `ValueError` for a variable that is not set. With `keeps_dollars`, it stays as it is written if it looks like
+    a part of a key, as in "pa$word".
+    """
+
+    def replace(found: re.Match[str]) -> str:
+        name = found[1] or found[2]
+        is_text = keeps_dollars and name not in os.environ and not _VARIABLE_NAME.fullmatch(name)
+        return found[0] if is_text else read_variable(name)
+
+    match = _HEADER.fullmatch(text)
+    return None if match is None else (match[1], _VARIABLE.sub(replace, match[2].strip()))
 
 
 def escape_unknown_characters() -> None:

@@ -79,7 +79,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             _complain(args, str(error))
             return 2
         except (WeaviateBaseError, OSError, ValueError, ImportError, NotImplementedError) as error:
-            _complain(args, _message(error))
+            _complain(args, _message(error, args.command))
             # For these commands, 1 means that they found something.
             return 2 if getattr(args, "action", args.command) in {"check", "diff"} else 1
 
@@ -96,15 +96,17 @@ def _warn(args: Namespace, message: Warning | str, *_: object) -> None:
     _complain(args, f"warning: {message}")
 
 
-def _message(error: Exception) -> str:
+def _message(error: Exception, command: str) -> str:
     """Return an error's text for the terminal, without advice that applies only to the Python API."""
     note = getattr(error, "note", None)  # a `FileError` has a note, but its module is not always loaded
     if note is not None:
         return str(note.for_shell())
+    key, ca = (f"--from-{name} or --to-{name}" if command == "copy" else f"--{name}" for name in ("api-key-env", "ca"))
     text = str(error).partition(" See batch.failed")[0]
+    text = text.replace('as verify="ca.pem"', f"with {ca}").replace("authorities of verify", f"authorities of {ca}")
     if isinstance(error, AuthenticationFailedException):
         text = text.partition(" The server needs")[0].partition(": pass auth_client_secret")[0]
-        return f"{text} Give an API key with --api-key-env"
+        return f"{text} Give an API key with {key}"
     return text
 
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import os
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from weaviate._core.terminal import unset_variable
+from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
 
 if TYPE_CHECKING:
     import argparse
@@ -15,8 +14,6 @@ if TYPE_CHECKING:
     from weaviate.client import Client
     from weaviate.connect.connection import Connection
 
-_HEADER = re.compile(r"([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([^\r\n\0]*)", re.ASCII)
-_VARIABLE = re.compile(r"\$(\w+)|\$\{(\w+)\}", re.ASCII)
 _TITLES = {"": "access to the server", "from": "access to the server of --from", "to": "access to the server of --to"}
 _HOST_AND_PORT = re.compile(r"[\w.-]+:\d+", re.ASCII)
 
@@ -35,7 +32,7 @@ def add_connection_options(parser: argparse.ArgumentParser, side: str = "") -> N
         metavar="'NAME: VALUE'",
         action="append",
         default=[],
-        help="a header to send; can be repeated. $VARIABLE in the value is read from the environment",
+        help=HEADER_HELP,
     )
     group.add_argument(f"{prefix}ca", metavar="FILE", help="certificate authority to trust")
 
@@ -82,17 +79,20 @@ def _is_url(place: str) -> bool:
 
 
 def _header(text: str, option: str) -> tuple[str, str]:
-    match = _HEADER.fullmatch(text)
-    if match is None:
+    try:
+        header = read_header(text)
+    except ValueError as error:
+        raise UsageError(f"{option}: {error}") from None
+    if header is None:
         raise UsageError(f"{option} must have the form 'Name: value'")  # the text may contain a secret
-    return match[1], _VARIABLE.sub(lambda name: _variable(name[1] or name[2], option), match[2].strip())
+    return header
 
 
 def _variable(name: str, option: str) -> str:
-    value = os.environ.get(name, "").strip()
-    if not value:
-        raise UsageError(f"{option}: {unset_variable(name)}")
-    return value
+    try:
+        return read_variable(name)
+    except ValueError as error:
+        raise UsageError(f"{option}: {error}") from None
 
 
 def connection_of(client: Client) -> Connection:

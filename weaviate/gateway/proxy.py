@@ -212,7 +212,8 @@ class Gateway:
         except WeaviateTimeoutError as error:
             status, message = 504, str(error)
         except WeaviateConnectionError as error:
-            status, message = 502, f"{error}. Check that Weaviate is running, and the gateway's option --upstream"
+            reason = str(error).replace('as verify="ca.pem", or name it in', "to the gateway in")
+            status, message = 502, f"{reason}. Check that Weaviate is running, and the gateway's option --upstream"
         except ResponseCannotBeDecodedException as error:
             status, message = 502, str(error)
         except Exception as error:

@@ -3,20 +3,22 @@
 from __future__ import annotations
 
 import json
+import ssl
 import subprocess
 import sys
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 from tests import local_mode
+from tests.unit.connect.loopback import Loopback, respond
 
 from .conftest import Command, Finished
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-    from pathlib import Path
 
 
 @pytest.fixture
@@ -99,6 +101,17 @@ def test_wrong_arguments(command: Command, arguments: list[str], message: str) -
     assert (done.status, done.out) == (2, "")
     assert message in done.err
     assert done.err.count("\n") == 1
+
+
+def test_the_advice_on_certificates_names_the_options_of_the_command(command: Command, library: Path) -> None:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(Path(__file__).parents[1] / "connect" / "certificates" / "server.pem")
+    with Loopback(respond(), tls=context) as server:
+        url = server.url.replace("http:", "https:")
+
+        assert "certificate authority with --ca, or" in command("schema", "show", "--url", url).err
+        assert "authority with --from-ca or --to-ca, or" in command("copy", "--from", library, "--to", url).err
+        assert "authorities of --ca from 'no.pem'" in command("schema", "show", "--url", url, "--ca", "no.pem").err
 
 
 def test_a_server_that_does_not_answer(command: Command) -> None:
