@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 import math
+import os
 import re
 import uuid as uuid_lib
 from collections.abc import Mapping
@@ -80,6 +81,11 @@ def check_type(value: object, expected: Any, name: str) -> Any:
 def type_name(value: object) -> str:
     """Return the name of a value's type for an error message."""
     return "None" if value is None else type(value).__name__
+
+
+def path_text(value: object) -> Any:
+    """Return a path object such as `pathlib.Path` as a string, and any other value unchanged."""
+    return os.fsdecode(cast("os.PathLike[str]", value)) if isinstance(value, os.PathLike) else value
 
 
 def count_text(count: int, noun: str = "object") -> str:

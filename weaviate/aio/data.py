@@ -31,6 +31,7 @@ from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
+    from os import PathLike
     from typing import Unpack
 
     from weaviate import responses
@@ -132,7 +133,7 @@ class AsyncDataObject:
     @overload
     async def create(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -141,7 +142,7 @@ class AsyncDataObject:
     ) -> str: ...
     async def create(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -164,7 +165,7 @@ class AsyncDataObject:
     @overload
     async def update(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -173,7 +174,7 @@ class AsyncDataObject:
     ) -> None: ...
     async def update(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -199,7 +200,7 @@ class AsyncDataObject:
     @overload
     async def replace(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -208,7 +209,7 @@ class AsyncDataObject:
     ) -> None: ...
     async def replace(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -489,7 +490,7 @@ class AsyncDataObject:
 
     async def validate(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,

@@ -168,9 +168,9 @@ class Backup:
         operation = operations.backups_restore_cancel.build(storage, name, **self._checked(location))
         self._connection.run(typed_result(operation, f"Cancel restore of backup {name}"))
 
-    def _checked(self, location: BackupLocation) -> BackupLocation:
+    def _checked(self, location: BackupLocation) -> dict[str, str | None]:
         options_body(location, BackupLocation, self._connection.server_version)
-        return location
+        return location_of(location)
 
 
 def _info(body: JsonObject) -> BackupInfo:

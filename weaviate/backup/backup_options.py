@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, get_args
 
-from weaviate._core.arguments import check_type
+from weaviate._core.arguments import check_type, path_text
 from weaviate.connect.operations import require_server
 from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:
+    from os import PathLike
+
     from weaviate.types import JsonObject
 
 Compression: TypeAlias = Literal[
@@ -27,7 +29,7 @@ class BackupLocation(TypedDict, total=False):
     """Options that override the `bucket` or `path` that the server uses for backups (server 1.27.2 and later)."""
 
     bucket: str | None
-    path: str | None
+    path: str | PathLike[str] | None
 
 
 class BackupOptions(BackupLocation, total=False):
@@ -84,7 +86,8 @@ def options_body(options: Mapping[str, Any], kind: type, server_version: str) ->
     `kind` is the `TypedDict` that lists the allowed options: `BackupOptions`, `RestoreOptions` or `BackupLocation`.
     """
     body: JsonObject = {}
-    for name, value in options.items():
+    for name, given in options.items():
+        value = path_text(given) if name == "path" else given
         if name not in kind.__annotations__:
             raise TypeError(f"there is no option {name!r}: use {', '.join(sorted(kind.__annotations__))}")
         if name == "extra_body":  # see `with_extra_body`
@@ -138,6 +141,6 @@ def _value(name: str, value: Any, server_version: str) -> Any:
             return value
 
 
-def location_of(options: BackupLocation) -> BackupLocation:
+def location_of(options: BackupLocation) -> dict[str, str | None]:
     """Return only the options `bucket` and `path`."""
-    return {"bucket": options.get("bucket"), "path": options.get("path")}
+    return {"bucket": options.get("bucket"), "path": path_text(options.get("path"))}

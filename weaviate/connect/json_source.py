@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-import os
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urljoin, urlsplit, urlunsplit
 
-from weaviate._core.arguments import type_name
+from weaviate._core.arguments import path_text, type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.types import is_mapping, is_object
@@ -30,8 +29,7 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
     """
     if is_mapping(value):
         return value
-    if hasattr(value, "__fspath__"):
-        value = os.fsdecode(value)
+    value = path_text(value)
     if not isinstance(value, str):
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):

@@ -8,7 +8,7 @@ import ssl
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, TypeAlias, cast
 
-from weaviate._core.arguments import check_type, type_name
+from weaviate._core.arguments import check_type, path_text, type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping
@@ -18,8 +18,9 @@ if TYPE_CHECKING:
 
     import httpx2
 
-    Verify: TypeAlias = bool | str | ssl.SSLContext
-    Certificate: TypeAlias = str | tuple[str, str] | tuple[str, str, str]
+    _File: TypeAlias = str | os.PathLike[str]
+    Verify: TypeAlias = bool | _File | ssl.SSLContext
+    Certificate: TypeAlias = _File | tuple[_File, _File] | tuple[_File, _File, str]
     Proxies: TypeAlias = Mapping[str, str] | str
 
 _CA_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
@@ -60,8 +61,8 @@ class Network:
     ) -> None:
         self._proxies = _check_proxies(proxies)
         self._trust_env = trust_env
-        self._verify: Verify = (
-            verify if isinstance(verify, bool) else check_type(verify, (str, ssl.SSLContext), "verify")
+        self._verify: bool | str | ssl.SSLContext = (
+            verify if isinstance(verify, bool) else check_type(path_text(verify), (str, ssl.SSLContext), "verify")
         )
         self._cert = () if cert is None else _check_certificate(cert)
         self._context: ssl.SSLContext | None = None
@@ -207,7 +208,7 @@ def _check_proxies(proxies: object) -> Proxies | None:
 
 def _check_certificate(cert: object) -> tuple[str, ...]:
     files = cast("tuple[object, ...]", cert) if isinstance(cert, tuple) else (cert,)
-    texts = tuple(part for part in files if isinstance(part, str))
+    texts = tuple(part for part in map(path_text, files) if isinstance(part, str))
     if len(texts) != len(files) or not 1 <= len(texts) <= 3:
         raise TypeError(
             "cert must be the path of a PEM file, or a tuple (certificate, key) or (certificate, key, password)"

@@ -17,6 +17,7 @@ from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
+    from os import PathLike
     from typing import Unpack
 
     from weaviate import responses
@@ -129,7 +130,7 @@ class DataObject:
     @overload
     def create(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -138,7 +139,7 @@ class DataObject:
     ) -> str: ...
     def create(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -166,7 +167,7 @@ class DataObject:
     @overload
     def update(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -175,7 +176,7 @@ class DataObject:
     ) -> None: ...
     def update(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -208,7 +209,7 @@ class DataObject:
     @overload
     def replace(
         self,
-        data_object: AnyDict | PydanticModel | str,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -217,7 +218,7 @@ class DataObject:
     ) -> None: ...
     def replace(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -518,7 +519,7 @@ class DataObject:
 
     def validate(
         self,
-        data_object: AnyDict | PydanticModel | str | Model,
+        data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,

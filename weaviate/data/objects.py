@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
-from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, path_text, split_vectors
 from weaviate._core.definitions import UNNAMED, module_of, omit, vectors_by_name
 from weaviate._core.objects import vectors_of
 from weaviate._server.aliases import class_to_ask
@@ -66,15 +66,16 @@ def class_and_properties(
 
 
 def is_source(data_object: object, class_name: object) -> bool:
-    """Return True if `data_object` is a string, which is the path or URL of a JSON file.
+    """Return True if `data_object` is a string or a path object: the path or URL of a JSON file.
 
     Raises `TypeError` if `data_object` is a list, or if the caller swapped the object and the class name.
     """
-    if isinstance(data_object, str):
+    is_path = isinstance(path_text(data_object), str)
+    if is_path:
         _class_after_object(class_name)
     if isinstance(data_object, list):
         raise TypeError("data_object must be a dict, list was given: for many objects, use batch.import_objects")
-    return isinstance(data_object, str)
+    return is_path
 
 
 def _class_after_object(class_name: Any) -> str:

@@ -64,7 +64,7 @@ class Server(ServerState):
 
     def __init__(
         self,
-        path: str | None = None,
+        path: str | os.PathLike[str] | None = None,
         settings: Settings | None = None,
         now: Callable[[], int] = _milliseconds,
         vectorizer: Callable[[list[str]], Any] | None = None,
@@ -72,7 +72,7 @@ class Server(ServerState):
         generator: Callable[[str], str] | None = None,
         reranker: Callable[[str, list[str]], Any] | None = None,
     ) -> None:
-        self.path = path
+        self.path = path = None if path is None else os.fspath(path)
         generate = None if generator is None else ModuleFunction("generator", generator)
         rerank = None if reranker is None else ModuleFunction("reranker", reranker)
         embed = None
@@ -222,7 +222,7 @@ class LocalTransport:
 
     def __init__(
         self,
-        path: str | None = None,
+        path: str | os.PathLike[str] | None = None,
         *,
         settings: Settings | None = None,
         now: Callable[[], int] = _milliseconds,

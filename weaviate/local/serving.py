@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ipaddress
-import os
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
@@ -23,6 +22,7 @@ from weaviate.local.server_settings import Settings
 from weaviate.local.vectorizer import StandInVectorizer
 
 if TYPE_CHECKING:
+    import os
     from collections.abc import Callable, Generator, Iterable, Mapping
 
     from weaviate.connect.transport import Request
@@ -105,7 +105,7 @@ def serve(
         if vectorizer is None and (grpc_port is not None or production_schema):
             vectorizer = StandInVectorizer()
         server = Server(
-            None if path is None else os.fspath(path),
+            path,
             settings,
             vectorizer=vectorizer,
             generator=echo_generator if generator is None else generator,

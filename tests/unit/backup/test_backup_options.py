@@ -1,5 +1,7 @@
 """The options of backups, and canceling."""
 
+from pathlib import Path
+
 import httpx
 import pytest
 
@@ -16,6 +18,16 @@ def test_a_backup_and_a_restore_are_canceled_in_their_location():
         "DELETE /v1/backups/s3/monday?bucket=archive",
         "DELETE /v1/backups/s3/monday/restore?path=2026",
     ]
+
+
+def test_the_path_may_be_a_path_object():
+    client, server = client_of(httpx.Response(200, json={}), httpx.Response(204))
+
+    client.backup.create("monday", "filesystem", path=Path("archive"))
+    client.backup.cancel("monday", "filesystem", path=Path("archive"))
+
+    assert server.bodies[0]["config"] == {"Path": "archive"}
+    assert server.lines[1] == "DELETE /v1/backups/filesystem/monday?path=archive"
 
 
 def test_only_the_options_that_are_set_are_sent():

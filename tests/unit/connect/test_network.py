@@ -157,6 +157,11 @@ def test_a_client_shows_its_certificate(serve, cert, verify, get):
     assert get(serve(ask_client=True), verify, cert) == [1]
 
 
+@pytest.mark.parametrize("cert", [Path(CLIENT), (Path(CLIENT_CERTIFICATE), Path(CLIENT))])
+def test_the_files_may_be_path_objects(serve, cert, get):
+    assert get(serve(ask_client=True), Path(AUTHORITY), cert) == [1]
+
+
 @pytest.mark.parametrize(
     ("verify", "cert", "message"),
     [
@@ -190,7 +195,7 @@ def test_a_bad_file_of_the_environment_is_told_with_the_variable(environment):
         Network().ssl_context()
 
 
-@pytest.mark.parametrize("verify", [None, 1, b"ca.pem", Path("ca.pem"), ["ca.pem"]])
+@pytest.mark.parametrize("verify", [None, 1, b"ca.pem", ["ca.pem"]])
 def test_refused_types_of_verify(verify):
     with pytest.raises(TypeError, match="verify must be"):
         Network(verify=verify)

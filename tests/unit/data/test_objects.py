@@ -4,6 +4,7 @@ import copy
 import datetime
 import types
 import uuid
+from pathlib import Path
 
 import httpx
 import numpy
@@ -185,12 +186,13 @@ def test_texts_arrive_unchanged(key, text):
 
 
 @pytest.mark.parametrize("name", WRITES)
-def test_properties_can_be_in_a_file(name, tmp_path):
+@pytest.mark.parametrize("kind", [str, Path])
+def test_properties_can_be_in_a_file(name, kind, tmp_path):
     client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED))
     file = tmp_path / "article.json"
     file.write_text('{"title": "Tides"}')
 
-    getattr(client.data_object, name)(str(file), "Article", UUID)
+    getattr(client.data_object, name)(kind(file), "Article", UUID)
 
     assert server.bodies[0]["properties"] == {"title": "Tides"}
 
