@@ -3,20 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, type_name
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthCredentials
 from weaviate.connect.encoding import check_headers
-from weaviate.connect.header_functions import HeaderFunction, check_given_headers
+from weaviate.connect.header_functions import CredentialsUnavailableError, HeaderFunction, check_given_headers
+from weaviate.exceptions import UnauthorizedException
 from weaviate.util import is_weaviate_domain
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate.auth import OidcAuth, Secret
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.header_functions import GivenHeaders
+    from weaviate.connect.transport import Response
+
+_TOKEN_REFUSED = (
+    "The server rejected the access token. If an AuthBearerToken has expired, pass a new token, a "  # noqa: S105
+    "refresh_token, or a function that returns the current token."
+)
+_RESULT_REFUSED = "The server rejected the key or token that the function returned. It may have expired."
+
+
+class RenewalUnavailableError(UnauthorizedException, CredentialsUnavailableError):
+    """The server has rejected the access token, and the identity provider can't issue a new one for now."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +85,13 @@ class ClientAuth:
         The client then asks the server at startup whether it needs a login.
         """
         return self.login is not None or not any(name == "authorization" for name, _ in self.headers)
+
+
+def with_advice_on_credentials(refusal: Response, connection: BaseConnection) -> Response:
+    """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key."""
+    if connection.login is not None:
+        return replace(refusal, note=_TOKEN_REFUSED)
+    return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(connection.header_functions) else refusal
 
 
 def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:

@@ -16,9 +16,10 @@ from urllib.parse import urljoin, urlsplit
 
 from weaviate._core.arguments import release_numbers
 from weaviate._core.pickles import State, upgrade_pickles
+from weaviate.connect.authentication import RenewalUnavailableError, with_advice_on_credentials
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
-from weaviate.connect.header_functions import CredentialsUnavailableError, HeaderSupply
+from weaviate.connect.header_functions import HeaderSupply
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
     MESSAGE_HEADERS,
@@ -34,7 +35,6 @@ from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import Request, Timeouts, connection_error, extend_message
 from weaviate.exceptions import (
     QueryValueError,
-    UnauthorizedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
@@ -65,16 +65,6 @@ _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
 
 _SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
-
-_TOKEN_REFUSED = (
-    "The server rejected the access token. If an AuthBearerToken has expired, pass a new token, a "  # noqa: S105
-    "refresh_token, or a function that returns the current token."
-)
-_RESULT_REFUSED = "The server rejected the key or token that the function returned. It may have expired."
-
-
-class RenewalUnavailableError(UnauthorizedException, CredentialsUnavailableError):
-    """The server has rejected the access token, and the identity provider can't issue a new one for now."""
 
 
 def _with_defaults(stored: State) -> State:
@@ -305,7 +295,7 @@ class BaseConnection:
                 raise timeout_error(outcome)
             if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
                 self.retry_policy.refund()
-                outcome = self._with_advice(outcome) if outcome.status_code == 401 else outcome
+                outcome = with_advice_on_credentials(outcome, self) if outcome.status_code == 401 else outcome
                 return outcome if attempt == 1 else replace(outcome, attempts=attempt)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             wait, note = self._next_wait(judged, outcome, deadline, attempt)
@@ -319,12 +309,6 @@ class BaseConnection:
                     del outcome
             else:
                 return replace(outcome, attempts=attempt, note=note)
-
-    def _with_advice(self, refusal: Response) -> Response:
-        """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key."""
-        if self.login is not None:
-            return replace(refusal, note=_TOKEN_REFUSED)
-        return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(self.header_functions) else refusal
 
     def _next_wait(
         self, request: Request, failure: Outcome, deadline: Deadline, attempt: int
