@@ -50,9 +50,10 @@ class AsyncTypedGet(
         return super().with_tenant(tenant)
 
     def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
-        """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
+        """Return a copy of the query that selects the fields of your own class.
 
-        `do` then returns objects of that class, and raises `ResultValueError` if an object lacks a required value.
+        The class is a pydantic model, a dataclass, an attrs class, a `NamedTuple` or a `TypedDict`. `do` then returns
+        objects of that class, and raises `ResultValueError` if a value is missing or does not fit its annotation.
         Fields match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
         query: AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co] = self._into(result_class)

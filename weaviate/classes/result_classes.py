@@ -1,16 +1,20 @@
-"""Convert query results to the user's pydantic models, dataclasses and attrs classes, and pydantic models to writes."""
+"""Convert query results to the user's result classes, and pydantic models to writes.
+
+With `into(Hit)`, the fields of a result class are the selection of a query, and its rows become objects of that class.
+"""
+
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
 
 from __future__ import annotations
 
-import dataclasses
 import datetime
 import inspect
 import uuid
-from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from functools import lru_cache
-from types import NoneType, UnionType
-from typing import TYPE_CHECKING, Annotated, Any, NamedTuple, TypeVar, Union, cast, get_args, get_origin, get_type_hints
+from functools import cached_property, lru_cache
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from weaviate._core.arguments import with_lists
 from weaviate._core.definitions import omit, section
@@ -19,6 +23,8 @@ from weaviate.classes.property import PhoneNumber
 from weaviate.classes.property_paths import Selectable, field
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
+from weaviate.classes.result_fields import Field, fields_of, is_result_class
+from weaviate.classes.result_values import MismatchError, check_value, converted, options_of
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
 
@@ -29,103 +35,6 @@ if TYPE_CHECKING:
 
     from weaviate.classes.expressions import HasValue
     from weaviate.types import JsonObject
-
-
-# The fields of pydantic models, dataclasses and attrs classes, in one form.
-
-
-class Field(NamedTuple):
-    """A field of a result class.
-
-    A result class is a user's pydantic model, dataclass or attrs class. `key` is the field's keyword in the
-    constructor.
-    """
-
-    name: str
-    key: str
-    annotation: Any
-    has_default: bool
-
-    @property
-    def allows_none(self) -> bool:
-        """True if None is a valid value."""
-        return any(option in (NoneType, Any, object) for option in _options(self.annotation))
-
-    @property
-    def container(self) -> Any:
-        """The field's container type, such as `list` or `set`, or None if the field holds a single value."""
-        return next((found for option in _options(self.annotation) if (found := _container(option))), None)
-
-    @property
-    def types(self) -> list[Any]:
-        """The types that the field's value may have, except None. For a container, these are the types of its items."""
-        inner = [(get_args(item) or (Any,))[0] if _container(item) else item for item in _options(self.annotation)]
-        return [option for item in inner for option in _options(item) if option is not NoneType]
-
-
-def is_result_class(kind: object) -> bool:
-    """Return True for a pydantic model, a dataclass or an attrs class."""
-    marks = ("model_validate", "__dataclass_fields__", "__attrs_attrs__")
-    return isinstance(kind, type) and any(hasattr(kind, mark) for mark in marks)
-
-
-def fields_of(kind: Any) -> list[Field]:
-    """Return the fields that the constructor of a result class takes."""
-    if not is_result_class(kind):
-        raise QueryTypeError(f"into takes a pydantic model, a dataclass or an attrs class, {kind!r} was given")
-    if hasattr(kind, "model_validate"):
-        kind.model_rebuild()
-        fields = kind.model_fields.items()
-        return [Field(name, _alias(item) or name, item.annotation, not item.is_required()) for name, item in fields]
-    try:
-        hints = get_type_hints(kind)
-    except NameError as error:
-        raise QueryTypeError(
-            f"the annotations of {kind.__name__} can't be read, {error}: define or import it at the top of the module"
-        ) from None
-    if dataclasses.is_dataclass(kind):
-        return [
-            Field(item.name, item.name, hints[item.name], item.default is not item.default_factory)  # or both MISSING
-            for item in dataclasses.fields(kind)
-            if item.init
-        ]
-    import attrs
-
-    return [
-        Field(
-            item.name,
-            item.alias,
-            Any if item.converter else hints.get(item.name, Any),
-            item.default is not attrs.NOTHING,
-        )
-        for item in attrs.fields(kind)
-        if item.init
-    ]
-
-
-def _alias(field: Any) -> str | None:
-    choices = getattr(field.validation_alias, "choices", [field.validation_alias])
-    return next((choice for choice in choices if isinstance(choice, str)), None)
-
-
-def _options(annotation: Any) -> list[Any]:
-    origin, arguments = get_origin(annotation), get_args(annotation)
-    if origin is Annotated:
-        return _options(arguments[0])
-    return [option for item in arguments for option in _options(item)] if origin in (Union, UnionType) else [annotation]
-
-
-def _container(annotation: Any) -> Any:
-    origin = get_origin(annotation) or annotation
-    return list if origin is Sequence else origin if origin in (list, tuple, set, frozenset) else None
-
-
-# `into(Hit)`: the fields of a result class are the selection of a query, and its rows become objects of that class.
-
-
-# Properties offer editors only what programs use, so the modules of this package share private members.
-# pyright: reportPrivateUsage=false
-
 
 T = TypeVar("T")
 
@@ -174,7 +83,8 @@ def _choices(result_class: type[object]) -> dict[str, _Choice]:
     for base in reversed(result_class.__mro__):
         declared = inspect.get_annotations(base) if choices else {}
         choices = omit(choices, *declared) | vars(base).get("__weaviate_fields__", {})
-    return choices
+    defaults: Mapping[str, object] = getattr(result_class, "_field_defaults", {})  # a NamedTuple keeps the markers
+    return choices | {name: value for name, value in defaults.items() if isinstance(value, _Choice)}
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -195,12 +105,41 @@ class ResultReader:
         try:
             for reader in self.fields:
                 reader.fill(values, record, owner)
-            return self.result_class(**values)
+            return self._create(values)
         except ResultValueError:
             raise
         except (TypeError, ValueError) as error:
             name = f"{type(owner).__name__} {additional_of(owner).get('id')}"
             raise ResultValueError(f"{name} does not fit {self.result_class.__name__}: {error}") from error
+
+    def _create(self, stored: dict[str, Any]) -> Any:
+        """Call the result class with the values converted to the annotations of their fields.
+
+        A class may convert values itself, for example in `__post_init__`. So it also gets the values that can't be
+        converted here. If it fails on the converted values, it gets the stored ones.
+        """
+        values = dict(stored)
+        unconverted = [reader for reader in self.fields if not reader.convert(values)]
+        try:
+            return self._checked(values, unconverted)
+        except Exception:
+            changed = [reader for reader in self.fields if values.get(reader.key) is not stored.get(reader.key)]
+            if changed:
+                with suppress(Exception):  # the first error is reported
+                    return self._checked(stored, [*unconverted, *changed])
+            raise
+
+    def _checked(self, values: dict[str, Any], unconverted: list[_FieldReader]) -> Any:
+        """Call the result class. Raises `TypeError` unless the class has converted the fields of `unconverted`."""
+        try:
+            result = self.result_class(**values)
+        except Exception:
+            for reader in unconverted:  # a value of the wrong type is the likely cause
+                reader.check(values[reader.key])
+            raise
+        for reader in unconverted:
+            reader.check(result[reader.key] if is_object(result) else getattr(result, reader.attribute, None))
+        return result
 
 
 class _FieldReader:
@@ -209,14 +148,30 @@ class _FieldReader:
     def __init__(
         self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...]
     ) -> None:
+        if choice and hasattr(parents[-1], "_field_defaults"):  # the default of a NamedTuple's field is the marker
+            target = target._replace(has_default=False)
         self._field, self._source = target, source
         self._name = f"{parents[-1].__name__}.{target.name}"
         self._types, self._container = tuple(target.types), target.container
         self._is_required = choice.is_required if choice else not (target.has_default or target.allows_none)
         self._may_be_empty = choice is None and self._is_required and self._container is not None
         self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
-        self._checks_type = self._is_simple and not hasattr(parents[-1], "__pydantic_validator__")
+        self._checks_type = not hasattr(parents[-1], "__pydantic_validator__")
         self._readers = self._inner_readers(parents)
+
+    @property
+    def key(self) -> str:
+        """The field's keyword in the constructor."""
+        return self._field.key
+
+    @property
+    def attribute(self) -> str:
+        """The field's name on an object."""
+        return self._field.name
+
+    @cached_property
+    def _options(self) -> list[Any]:
+        return options_of(self._field.annotation)
 
     def selection(self) -> list[SelectionNode]:
         """Return the GraphQL fields that a query must select to fill this field."""
@@ -231,7 +186,7 @@ class _FieldReader:
 
     def fill(self, values: dict[str, Any], record: Record, owner: Record) -> None:
         """Add the value of the field to `values`, unless its default applies."""
-        value = self._converted(self._stored(self._source, record), owner)
+        value = self._shaped(self._stored(self._source, record), owner)
         if value is None and self._may_be_empty:  # servers don't distinguish empty and missing lists
             value = self._container()
         if value is None and self._is_required:
@@ -240,6 +195,22 @@ class _FieldReader:
             raise ValueError(f"{self._name} is required, but the object has no value for it. {hint}")
         if value is not None or not self._field.has_default:
             values[self._field.key] = value
+
+    def convert(self, values: dict[str, Any]) -> bool:
+        """Convert the field's entry in `values` to its annotation. Return False if that is impossible."""
+        if self._checks_type and values.get(self.key) is not None:
+            try:
+                values[self.key] = converted(values[self.key], self._options)
+            except MismatchError:
+                return False
+        return True
+
+    def check(self, value: Any) -> None:
+        """Raise `TypeError` unless a value has the type of the field's annotation."""
+        try:
+            check_value(value, self._options)
+        except MismatchError as error:
+            raise TypeError(f"{self._name} is {error}: change its annotation") from None
 
     def _stored(self, source: Selectable[Any], record: Any) -> Any:
         if (step := source._step) is not None:
@@ -253,7 +224,8 @@ class _FieldReader:
             return value if self._container is None else with_lists(value)
         return None if record._data.get(source._name) is None else record._resolve(source._property)
 
-    def _converted(self, value: Any, owner: Record) -> Any:
+    def _shaped(self, value: Any, owner: Record) -> Any:
+        """Return one value or a container, as the field has it, with result classes in place of typed objects."""
         if value is None:
             return None
         if not is_list(value):
@@ -274,10 +246,6 @@ class _FieldReader:
             value = uuid.UUID(additional_of(value)["id"])
         if isinstance(value, uuid.UUID) and self._types == (str,):
             return str(value)
-        fits = not self._checks_type or isinstance(value, self._types) or (type(value) is int and float in self._types)
-        if not fits:
-            expected = " or ".join(kind.__name__ for kind in self._types)
-            raise TypeError(f"{self._name} is {expected}, but the value is {value!r:.80}: change its annotation")
         return value
 
     def _only(self, items: list[Any]) -> Any:
@@ -313,8 +281,7 @@ class _FieldReader:
 def result_reader(model: Any, result_class: Any) -> ResultReader:
     """Return the reader that converts objects of the typed class `model` to instances of `result_class`.
 
-    `result_class` is a pydantic model, a dataclass or an attrs class. Raises `QueryTypeError` if one of its fields
-    can't be filled from `model`.
+    Raises `QueryTypeError` if a field of `result_class` can't be filled from `model`.
     """
     return _reader(model, result_class, ())
 

@@ -15,7 +15,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.record import find_property, properties_of
-from weaviate.classes.result_classes import Field, source_by_name
+from weaviate.classes.result_classes import source_by_name
+from weaviate.classes.result_fields import Field
 from weaviate.classes.row_names import names_in_python, unknown_fields
 from weaviate.cli.check.assigned_fields import AssignedFields
 from weaviate.cli.check.declared_classes import DeclaredClasses
