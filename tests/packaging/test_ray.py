@@ -14,6 +14,7 @@ from ray.data.datasource import WriteResult
 
 import weaviate
 from tests import local_mode
+from weaviate import classes
 from weaviate.exceptions import BatchError
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 
@@ -63,6 +64,19 @@ def logs_with(folder, *texts):
 
 def titles(client, class_name="Article"):
     return sorted(item["properties"]["title"] for item in client.data_object.iterate(class_name))
+
+
+def test_a_row_without_a_required_property_fails(client):
+    class Article(classes.Model):
+        __collection__ = "Article"
+        title = classes.Text("title", required=True)
+
+    rows = pa.table({"title": ["Tides", None], "words": [1, 2]})
+
+    with pytest.raises(BatchError, match=r"Article\.title is required"):
+        run(WeaviateDatasink(client, Article, columns=["title"]), [rows])
+
+    assert titles(client) == ["Tides"]
 
 
 @pytest.mark.usefixtures("ray_logs")

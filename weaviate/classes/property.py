@@ -29,6 +29,7 @@ class TypedProperty:
     expression_type: ClassVar[Any]
     codec: ClassVar[Codec]
     is_reference: ClassVar[bool] = False
+    is_required = False  # pickles of versions up to 0.6.0 lack it
 
     def __init__(self, name: str, *, required: bool = False) -> None:
         self.name = name
