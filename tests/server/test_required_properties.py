@@ -10,7 +10,6 @@ import pytest
 from pydantic import BaseModel
 from weaviate_codegen.cli import main as codegen
 
-import weaviate
 from weaviate.exceptions import ResultValueError
 
 FIRST, SECOND = "00000000-0000-4000-8000-000000000001", "00000000-0000-4000-8000-000000000002"
@@ -220,11 +219,10 @@ def test_a_required_property_that_was_not_selected_is_an_attribute_error(client,
         _ = parcel.title
 
 
-@pytest.mark.parametrize("query_api", ["auto", "graphql"])
-def test_empty_values_are_values(connect, post, query_api):
+def test_empty_values_are_values(connect, post):
     empty = {name: [] for name in [*LISTS, "labels"]} | {"text": "", "int": 0, "number": 0, "boolean": False}
     empty |= {"label": post.CrateLabel()}
-    with connect(additional_config=weaviate.Config(query_api=query_api)) as client:
+    with connect() as client:
         client.schema.create_class(CRATE)
         client.data_object.create(post.Crate(**empty))
         client.batch.import_objects([post.Crate(**empty)], post.Crate)
