@@ -1,5 +1,7 @@
 """Jobs wait while the identity provider restarts, as they wait while Weaviate restarts."""
 
+import math
+
 import httpx
 import pytest
 
@@ -21,6 +23,7 @@ class Restarting(World):
         super().__init__(expires_in=None if login == "unknown lifetime" else 300)
         self.clock, self.server = Clock(), Server()
         self.back_at, self.fault, self.expired = 0, 503, None
+        self.requests_until_restart = math.inf
         self.answers[f"POST {TOKEN_ENDPOINT}"] = self.issue_unless_down
         credentials = weaviate.AuthBearerToken(self.token) if login == "function" else APPLICATION
         self.user = self.client(credentials, additional_config=weaviate.Config())
@@ -47,6 +50,9 @@ class Restarting(World):
             return super().__call__(request)
         if request.headers["authorization"] == self.expired:
             return httpx.Response(401)
+        self.requests_until_restart -= 1
+        if self.requests_until_restart == 0:
+            self.restart(100)
         answer = self.server.answer(request.method, request.url.raw_path.decode(), request.content, "application/json")
         return httpx.Response(answer.status_code, content=answer.content)
 
@@ -77,6 +83,30 @@ JOBS = pytest.mark.parametrize("job", [run_import, run_iteration])
 @LOGINS
 def test_a_job_outlasts_the_restart(login, job, caplog):
     assert job(Restarting(login), seconds=100) == 60
+    assert "The login is unavailable" in caplog.text
+
+
+ALL = {"path": ["title"], "operator": "Like", "valueText": "*"}
+AS_FIELD = {"class": "Note", "properties": [{"name": "title", "dataType": ["text"], "tokenization": "field"}]}
+
+
+@LOGINS
+@pytest.mark.parametrize(
+    ("job", "titles"),
+    [
+        (lambda client: client.batch.update_objects("Note", {"title": "Sea"}, all_objects=True), ["Sea"]),
+        (lambda client: client.batch.delete_objects("Note", ALL, all=True), []),
+        (lambda client: client.schema.apply(AS_FIELD), ["Tides"]),
+    ],
+    ids=["update", "delete", "schema change"],
+)
+def test_other_jobs_outlast_it_too(login, job, titles, caplog):
+    world = Restarting(login)
+    world.requests_until_restart = 1
+
+    job(world.user)
+
+    assert [each["properties"]["title"] for each in world.user.data_object.iterate("Note")] == titles
     assert "The login is unavailable" in caplog.text
 
 
