@@ -32,6 +32,11 @@ HERE = {
     "operator": "WithinGeoRange",
     "valueGeoRange": {"geoCoordinates": PLACE, "distance": {"max": 100}},
 }
+SPELLINGS = pytest.mark.parametrize(
+    "spell",
+    [str.upper, lambda uuid: uuid.replace("-", ""), lambda uuid: uuid.upper().replace("-", "")],
+    ids=["upper case", "no hyphens", "both"],
+)
 
 
 @pytest.fixture
@@ -204,9 +209,21 @@ def test_a_delete_by_a_negated_length_spares_the_objects_that_its_index_lacks(cl
 
 
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
-def test_a_delete_spares_a_uuid_that_was_imported_in_upper_case(client, make_class):
+@SPELLINGS
+def test_a_search_within_a_distance_finds_uuids_in_other_spellings(client, make_class, spell):
+    name = make_class(prop("n", "int"))
+    objects = [{"class": name, "id": spell(uid(0xA + n)), "properties": {"n": n}, "vector": [1, n]} for n in range(2)]
+    client.rest.batch.objects_create(body={"objects": objects})
+
+    query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.5).with_autocut(5)
+
+    assert numbers(query.do()) == [0, 1]
+
+
+@SPELLINGS
+def test_a_delete_spares_a_uuid_that_was_imported_in_another_spelling(client, make_class, spell):
     name, kept = make_class(prop("n", "int")), "abcdefab-1111-4111-8111-000000000001"
-    objects = [{"class": name, "id": uuid.upper(), "properties": {"n": n}} for n, uuid in enumerate([kept, uid(1)])]
+    objects = [{"class": name, "id": spell(uuid), "properties": {"n": n}} for n, uuid in enumerate([kept, uid(1)])]
     client.rest.batch.objects_create(body={"objects": objects})
 
     client.batch.delete_objects(name, {"path": ["id"], "operator": "NotEqual", "valueText": kept})

@@ -88,13 +88,18 @@ def read_uuid(value: Any) -> str:
         raise ValueError("a uuid, as in the first row") from None
 
 
-def in_both_cases(uuids: Iterable[str]) -> list[str]:
-    """Return uuids, or prefixes of uuids, in lower and in upper case, for a filter by `_id`.
+def uuid_spellings(uuids: Iterable[str]) -> list[str]:
+    """Return uuids, or prefixes of uuids, in lower and in upper case, and with and without hyphens.
 
-    A REST batch indexes a uuid as it was written, and servers return it in lower case:
+    A filter by `_id` needs all of these. Servers return a uuid in lower case with hyphens, but a REST batch indexes it
+    as it was written. Programs that use an MD5 digest as the uuid write no hyphens.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167
+
+    >>> uuid_spellings(["0000000a-1"])
+    ['0000000a-1', '0000000A-1', '0000000a1', '0000000A1']
     """
-    return [*dict.fromkeys(spelling for uuid in uuids for spelling in (uuid, uuid.upper()))]
+    cases = [spelling for uuid in uuids for spelling in (uuid, uuid.upper())]
+    return [*dict.fromkeys([*cases, *(each.replace("-", "") for each in cases)])]
 
 
 def uuid_text(number: int) -> str:

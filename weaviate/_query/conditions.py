@@ -7,7 +7,7 @@ from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.objects import date_nanoseconds
-from weaviate._core.uuids import in_both_cases, uuid_text
+from weaviate._core.uuids import uuid_spellings, uuid_text
 from weaviate.search.fields import EnumName
 from weaviate.types import is_list, is_object
 
@@ -72,12 +72,8 @@ def every_object() -> JsonObject:
 
 
 def by_uuids(uuids: Iterable[str]) -> JsonObject:
-    """Return a filter for the objects with these uuids, also if they were written in upper case or without hyphens.
-
-    A REST batch indexes a uuid as it was written. Programs that use an MD5 digest as the uuid write no hyphens.
-    """
-    given = list(uuids)
-    values = [*dict.fromkeys([*in_both_cases(given), *(uuid.replace("-", "") for uuid in given)])]
+    """Return a filter for the objects with these uuids, also if they were written in upper case or without hyphens."""
+    values = uuid_spellings(uuids)
     return condition("_id", "ContainsAny", valueText=values) if values else no_object()
 
 

@@ -6,7 +6,7 @@ from itertools import product
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import expiry_filter, properties_by_name
-from weaviate._core.uuids import in_both_cases, uuid_number
+from weaviate._core.uuids import uuid_number, uuid_spellings
 from weaviate._query.conditions import combined, condition, narrowed
 from weaviate._query.stages import QueryApi, RightFilter
 from weaviate._server.catalog import look_up_class
@@ -260,18 +260,15 @@ def _starting_with(starts: Sequence[str]) -> JsonObject:
 
 
 def _spellings(prefix: str) -> list[str]:
-    """Return the ways to write a uuid prefix: in lower and upper case, and with and without hyphens.
-
-    A REST batch indexes a uuid exactly as the program wrote it.
+    """Return the ways to write a uuid prefix: its `uuid_spellings`, and mixed case if it has few letters.
 
     >>> _spellings("5e"), _spellings("00000000-1")
     (['5e', '5E'], ['00000000-1', '000000001'])
     """
-    if sum(map(str.isalpha, prefix)) <= _MOST_LETTERS:
-        cases = [*map("".join, product(*(in_both_cases([digit]) for digit in prefix)))]
-    else:
-        cases = in_both_cases([prefix])
-    return [*dict.fromkeys([*cases, *(each.replace("-", "") for each in cases)])]
+    if sum(map(str.isalpha, prefix)) > _MOST_LETTERS:
+        return uuid_spellings([prefix])
+    cases = product(*(dict.fromkeys((digit, digit.upper())) for digit in prefix))
+    return uuid_spellings(map("".join, cases))
 
 
 def _expected_end(part: UuidRange) -> int:

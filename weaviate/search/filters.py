@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.uuids import in_both_cases
+from weaviate._core.uuids import uuid_spellings
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.types import is_list
 
@@ -93,7 +93,7 @@ def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> m
     """Return a filter that matches the objects with these uuids. If `also` is given, they must match `also` too."""
     if also is not None:
         return {"operator": "OPERATOR_AND", "filters": [also, uuid_filter(uuids)]}
-    values = in_both_cases(uuids)
+    values = uuid_spellings(uuids)
     return {"operator": "OPERATOR_CONTAINS_ANY", "target": {"property": "_id"}, "valueTextArray": {"values": values}}
 
 

@@ -10,8 +10,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.arguments import get_valid_uuid, is_uuid
 from weaviate._core.definitions import properties_by_name, section
-from weaviate._core.uuids import in_both_cases
+from weaviate._core.uuids import uuid_spellings
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     COMPARISONS,
@@ -41,16 +42,16 @@ if TYPE_CHECKING:
 
 
 class SparedUuids(Workaround):
-    """Protect the objects that a write excludes by uuid, even if their uuids were imported in upper case.
+    """Protect the objects that a write excludes by uuid, even if their uuids were imported in another spelling.
 
-    Symptom: a REST batch indexes a uuid as it was written, but the server returns it in lower case. So a filter that
+    Symptom: a REST batch indexes a uuid as it was written, but returns it in lower case with hyphens. So a filter that
     excludes the returned uuid does not exclude the object.
-    Remedy: exclude each uuid in both lower and upper case.
+    Remedy: exclude each uuid in lower and upper case, and with and without hyphens.
     Cost: none.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167
     """
 
-    name = "uuids in upper case"
+    name = "the spellings of uuids"
     fault = server_faults.UUID_SPELLING
     kinds = frozenset({"Write"})
     triggers = NEGATIONS
@@ -59,12 +60,12 @@ class SparedUuids(Workaround):
         return bool(_exclusions(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        replacements = [(clause, _in_both_cases(clause)) for clause in _exclusions(request)]
+        replacements = [(clause, _in_all_spellings(clause)) for clause in _exclusions(request)]
         return rows_of(request.changed(where=replaced(request.where, replacements)))
 
 
 def _exclusions(request: ClassRequest) -> list[JsonObject]:
-    """Return the conditions that exclude objects by uuid, but don't list each uuid in both lower and upper case."""
+    """Return the conditions that exclude objects by uuid, but don't list each uuid in all spellings."""
     found: list[JsonObject] = []
     for clause, is_negated in signed_conditions(request.where):
         operators = ("ContainsAny", "Equal") if is_negated else ("ContainsNone", "NotEqual")
@@ -80,10 +81,11 @@ def _uuids(clause: JsonObject) -> list[str]:
 
 def _spellings(clause: JsonObject) -> list[str]:
     given = _uuids(clause)
-    return [*dict.fromkeys([*given, *in_both_cases(uuid.lower() for uuid in given)])]
+    as_returned = [get_valid_uuid(uuid) if is_uuid(uuid) else uuid.lower() for uuid in given]
+    return [*dict.fromkeys([*given, *uuid_spellings(as_returned)])]
 
 
-def _in_both_cases(clause: JsonObject) -> JsonObject:
+def _in_all_spellings(clause: JsonObject) -> JsonObject:
     if clause["operator"] == "NotEqual":  # older servers lack ContainsNone
         return combined("And", *(condition("_id", "NotEqual", valueText=uuid) for uuid in _spellings(clause)))
     operator = "ContainsNone" if clause["operator"] == "ContainsNone" else "ContainsAny"
@@ -139,7 +141,7 @@ def _without(clause: JsonObject, uuids: list[str], *, is_negated: bool) -> JsonO
     """
     if is_negated:
         return combined("Or", clause, by_uuids(uuids))
-    return combined("And", clause, *(condition("_id", "NotEqual", valueText=uuid) for uuid in in_both_cases(uuids)))
+    return combined("And", clause, *(condition("_id", "NotEqual", valueText=uuid) for uuid in uuid_spellings(uuids)))
 
 
 class UnindexedLength(Workaround):
