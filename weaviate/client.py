@@ -23,7 +23,7 @@ from weaviate.connect.header_functions import check_given_headers
 from weaviate.connect.message_tables import message_tables
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.transport import Timeouts, Transport
+from weaviate.connect.transport import Timeouts, Transport, only_forwards
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
 from weaviate.warnings import Warnings
@@ -139,7 +139,8 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         self._connection.apis.message_tables = message_tables(self._generated.messages)
         self._connection.is_in_process = path is not None or url == IN_MEMORY
         self._connection.has_user_transport = transport is not None
-        # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
+        self._connection.apis.only_forwards = transport is None or only_forwards(transport)
+        # Tests with a transport of their own expect batches at /v1/batch, and local mode gains nothing by messages.
         self._connection.apis.prefers_messages = transport is None and not self._connection.is_in_process
         self._connection.validation = self._config.validation
         self._connection.repairs = self._config.repairs

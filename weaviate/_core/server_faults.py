@@ -201,6 +201,10 @@ GROUP_PAGE = Fault(
     "groups other objects for each page of this search of {}, so the pages can repeat and skip groups. Get all groups"
     " with one query without an offset."
 )
+KEYWORD_GROUPS = Fault(
+    "finds no groups: it groups a keyword or hybrid search only by texts, dates and uuids, and '{}' is none of these."
+    " Store its value in a text or uuid property, and group by that property."
+)
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )

@@ -318,7 +318,7 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     for flow in flows:
         first_request = yield from _until_request(flow)
         requests.append(cast("ClassRequest", first_request))
-    answer: JsonObject = yield _with_requests(query, requests)
+    answer: JsonObject = yield _with_requests(query, parts, requests)
     for part, flow in zip(parts, flows, strict=True):
         root_key, key = part.path
         root = section(answer.get("data"), root_key)
@@ -332,9 +332,10 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     return answer
 
 
-def _with_requests(query: StagedQuery, requests: Sequence[ClassRequest]) -> StagedQuery:
+def _with_requests(query: StagedQuery, parts: Sequence[_ClassPart], requests: Sequence[ClassRequest]) -> StagedQuery:
     """Return a query in which the rewritten requests replace the class fields that the user wrote."""
-    changed = {id(request.given): request.node() for request in requests if request.reasons}
+    pairs = zip(parts, requests, strict=True)
+    changed = {id(part.request.given): request.node() for part, request in pairs if request.reasons}
     if not changed:
         return query
     roots = [with_selections(root, (changed.get(id(each), each) for each in fields_of(root))) for root in query.roots()]

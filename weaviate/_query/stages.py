@@ -21,6 +21,7 @@ from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
+from weaviate._query.workarounds.search_groups import KeywordGroups
 from weaviate._query.workarounds.search_pages import AutocutPage, GroupPage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
 from weaviate._query.workarounds.vector_searches import BoostThreshold, CappedDistance, HybridAggregate, OpenDistance
@@ -56,6 +57,8 @@ FOR_EACH_CLASS = ForEachClass(
     CountByUuids,
     OldWords,
     OtherTexts,
+    # This workaround sends other queries, which the later workarounds must see.
+    KeywordGroups,
     # These workarounds decide which objects match.
     KeywordAggregate,
     SparedUuids,

@@ -348,7 +348,7 @@ class Group(Generic[M]):
 
     @property
     def hits(self) -> list[M]:
-        """The hits, nearest first."""
+        """The hits, best first."""
         return [
             from_row(self._model, item, origin=self._origin._replace(uuid=None))
             for item in self._data.get("hits") or ()

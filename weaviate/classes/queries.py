@@ -13,6 +13,7 @@ from weaviate._core.definitions import omit, section
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Filterable, Metric, group_value
+from weaviate.classes.group_rows import best_hit_selection, with_best_hit
 from weaviate.classes.implied_uuids import places_without_uuid, uuid_selection, with_uuids_aside
 from weaviate.classes.property_paths import Selectable, own_name
 from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
@@ -30,6 +31,8 @@ from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    from graphql import SelectionNode
 
     from weaviate.classes import checked_dicts, checked_queries, checks
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
@@ -209,7 +212,10 @@ class TypedGetQuery(
         return super().with_consistency_level(consistency_level)
 
     def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
-        """Group the hits of a search by a property. Select `Article.additional.group(...)` to read the groups."""
+        """Group the hits of a search by a property, and return the best hit of each group.
+
+        Select `Article.additional.group(...)` to read the other hits.
+        """
         return super().with_group_by(_names(properties, "group by") or [], groups, objects_per_group)
 
     def with_generate(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
@@ -236,6 +242,8 @@ class TypedGetQuery(
         """Return the objects in the server's response."""
         model, origin = self._model, self._origin()
         found = _rows(answer, "Get", self.name)
+        if "groupBy" in self._arguments:
+            found = [with_best_hit(row, self._selections(), has_distance=self._is_near()) for row in found]
         if places := self._places_without_uuid():
             found = [with_uuids_aside(row, places) for row in found]
         rows: list[Any] = [from_row(model, row, origin=origin) for row in found]
@@ -249,11 +257,20 @@ class TypedGetQuery(
         selections = [*self._properties, *self._additional.selection()]
         return places_without_uuid(selections) if selections else []
 
+    def _selections(self) -> list[SelectionNode]:
+        return [*self._properties, *self._additional.selection()]
+
+    def _is_near(self) -> bool:
+        return not self._arguments.keys().isdisjoint(SEARCHES)
+
     def _fitted(self) -> Flow[Self]:
         query = yield from super()._fitted()
         if places := self._places_without_uuid():
             query = query.copy()
             query._properties += map(uuid_selection, places)
+        if "groupBy" in self._arguments:
+            query = query.copy()
+            query._properties.append(best_hit_selection(query._selections(), has_distance=self._is_near()))
         return query
 
     def _required_properties(self, name: str) -> frozenset[str]:  # noqa: ARG002 - this query has one part

@@ -44,13 +44,15 @@ class ServerApis:
 
     "Messages" are gRPC messages sent over HTTP. "The fallback" is GraphQL for queries, and REST for batches and
     exports. `choice` is `Config.query_api`, and `release` is the server's version as numbers. If `prefers_messages` is
-    False, messages are sent only for queries that GraphQL can't answer.
+    False, batches and exports use REST. If also `may_be_mock`, messages are sent only for what GraphQL can't answer.
     """
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self.choice: Literal["auto", "graphql", "search"] = "auto"
         self.release: tuple[int, ...] = ()
         self.is_local_mode = False  # in this process or over HTTP. It has none of the faults of a real server
+        self.only_forwards = False  # the transport is known to pass on every request
+        self.has_seen_server = False  # the first response had headers that mocks leave out
         self.message_tables = INSTALLED
         self.prefers_messages = True
         self.uses_grpc_web = False
@@ -85,9 +87,24 @@ class ServerApis:
         self.prefers_messages, self._lost_messages = value, 0 if value else 1
 
     @property
+    def has_search_messages(self) -> bool:
+        """True if queries should try the message API first.
+
+        The two APIs give queries different values, so only a mock gets GraphQL where a default client sends messages.
+        """
+        if self.only_forwards and self.has_seen_server:
+            return self.allows_messages and self._clock() >= self._paused_until
+        return self.has_messages
+
+    @property
+    def may_be_mock(self) -> bool:
+        """True if a test's mock may answer the requests. It may expect only those that earlier versions sent."""
+        return not (self.only_forwards and self.has_seen_server)
+
+    @property
     def pauses_messages(self) -> bool:
-        """True while the client prefers messages but uses the fallback for a time, because messages failed."""
-        return self.prefers_messages and self._clock() < self._paused_until
+        """True while queries prefer messages but use GraphQL for a time, because messages failed."""
+        return (self.prefers_messages or not self.may_be_mock) and self._clock() < self._paused_until
 
     @property
     def messages_arrive(self) -> bool:

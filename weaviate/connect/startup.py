@@ -68,6 +68,8 @@ def start(
     context = f"Connecting to Weaviate at {connection.url}, GET /meta"
     connection.server_version = str(decode_object(expect(response, context, 200), context).get("version") or "")
     connection.apis.is_local_mode = LOCAL_MODE_HEADER in response.headers
+    # Libraries such as pytest-httpx patch the transports of httpx. Unlike a server, they send no date.
+    connection.apis.has_seen_server = connection.apis.is_local_mode or "date" in response.headers
     if () < connection.apis.release < (1, 14):
         raise WeaviateStartUpError(
             f"Weaviate at {connection.url} has version {connection.server_version}, and this client needs 1.14 or "

@@ -175,6 +175,9 @@ class Transport(Protocol):
 
     Raises `WeaviateConnectionError` or `WeaviateTimeoutError` if there is no complete response, and
     `ResponseCannotBeDecodedException` if the response is too large.
+
+    Queries go to `/v1/graphql`, where mocks expect them. If your class passes every request to a server, give it the
+    attribute `only_forwards = True`. Queries then use the same API as without a transport.
     """
 
     def send(self, request: Request, deadline: Deadline) -> Response:
@@ -308,3 +311,15 @@ def _with_requests_class(name: RequestsName, exceptions: ModuleType) -> type[Wea
         "response": None,
     }
     return cast("type[WeaviateConnectionError]", type(base.__name__, (base, theirs), body))
+
+
+def only_forwards(transport: object) -> bool:
+    """Return True if a user's transport passes every request to a server, whatever its path is.
+
+    That holds for the HTTP transports of httpx2 and httpx, and for a class that sets `only_forwards = True`. It does
+    not hold for their subclasses, because tests write those to watch or change certain requests.
+    """
+    kind = type(transport)
+    if kind.__module__.partition(".")[0] in {"httpx", "httpx2"}:
+        return kind.__name__ in {"AsyncHTTPTransport", "HTTPTransport"}
+    return vars(kind).get("only_forwards") is True

@@ -220,6 +220,8 @@ class LocalTransport:
     Thread-safe.
     """
 
+    only_forwards = True
+
     def __init__(
         self,
         path: str | os.PathLike[str] | None = None,

@@ -6,7 +6,9 @@ from dataclasses import dataclass, replace
 from math import sqrt
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
+from weaviate._query.workarounds.search_groups import grouped, is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, sequence, value_text
 from weaviate.local.storage.columns import float32s
@@ -46,62 +48,54 @@ def first_row(result: Row | RowGroup) -> Row:
 
 def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
     """Group the results of a vector search by a property. Objects without a value go into the group ""."""
-    path = sequence(group_by["path"])
-    name: str = path[0] if len(path) == 1 else ""
-    definition = collection.require_property(name)
-
-    def values(row: Row) -> list[str]:
-        value = row.stored.properties.get(name)
-        if is_reference(definition):
-            return [each["beacon"] for each in value or ()] or [""]
-        return [_json_text(each) for each in (value if is_list(value) else [value])] or [""]
-
-    return _grouped(rows, name, group_by, values)
+    definition = collection.require_property(_property_name(group_by))
+    return _groups(rows, definition["name"], group_by, lambda row: _group_names(row, definition) or [""])
 
 
 def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
     """Group the results of a keyword or hybrid search by the whole value of a property.
 
-    As on the server, only text, date and uuid properties give groups, and objects without a value are dropped.
+    As on the server, objects without a value are dropped, and an unknown property gives no groups.
     """
-    path = sequence(group_by["path"])
-    name: str = path[0] if len(path) == 1 else ""
-    definition = collection.properties.get(name)
-    if definition is None or definition["dataType"][0].removesuffix("[]") not in ("text", "date", "uuid"):
+    definition = collection.properties.get(_property_name(group_by))
+    if definition is None:
         return []
-
-    def values(row: Row) -> list[str]:
-        value = row.stored.properties.get(name)
-        return [each for each in (value if is_list(value) else [value]) if each is not None]
-
     rows = [replace(row, distance=row.group_distance) for row in rows]
-    return [replace(group, by_score=True) for group in _grouped(rows, name, group_by, values)]
+    groups = _groups(rows, definition["name"], group_by, lambda row: _group_names(row, definition))
+    if groups and not is_grouped_by_server(definition):
+        rows[0].store.faults.append(server_faults.KEYWORD_GROUPS.about(definition["name"]))
+    return [replace(group, by_score=True) for group in groups]
 
 
-def _grouped(
+def _property_name(group_by: Mapping[str, Any]) -> str:
+    path = sequence(group_by["path"])
+    return path[0] if len(path) == 1 else ""
+
+
+def _group_names(row: Row, definition: Mapping[str, Any]) -> list[str]:
+    """Return the names of the groups that a row belongs to, one for each of its values of a property."""
+    value = row.stored.properties.get(definition["name"])
+    if is_reference(definition):
+        return [each["beacon"] for each in value or ()]
+    return [_json_text(each) for each in (value if is_list(value) else [value]) if each is not None]
+
+
+def _groups(
     rows: Sequence[Row], name: str, group_by: Mapping[str, Any], values: Callable[[Row], Iterable[str]]
 ) -> list[RowGroup]:
-    """Group rows by `values(row)`, in the order of the groups' first hits, up to the limits in `group_by`.
-
-    As on the server, if one value of a row would exceed the number of groups, its remaining values are skipped.
-    """
-    most, largest = group_by["groups"], group_by["objectsPerGroup"]
-    found: dict[str, list[Row]] = {}
-    for row in rows:
-        for value in values(row):
-            if value not in found and (len(found) >= most or largest < 1):
-                break
-            hits = found.setdefault(value, [])
-            if len(hits) < largest:
-                hits.append(replace(row, distance=row.distance or 0.0, has_additional=True))
-    return [RowGroup(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
+    return [
+        RowGroup(
+            position, name, value, [replace(row, distance=row.distance or 0.0, has_additional=True) for row in hits]
+        )
+        for position, (value, hits) in enumerate(grouped(rows, values, group_by).items())
+    ]
 
 
 def _json_text(value: Any) -> str:
-    """Format a property value as a group name: as JSON, but without quotes around strings, and "" for None."""
+    """Format a property value as a group name: as JSON, but without quotes around strings."""
     if is_object(value):
         return json_text(value)
-    return "" if value is None else value_text(value, smallest=-6, largest=21, width=2)
+    return value_text(value, smallest=-6, largest=21, width=2)
 
 
 def merge_similar(rows: Sequence[Row], group: Mapping[str, Any]) -> list[Row]:

@@ -1,0 +1,70 @@
+"""Groups of keyword and hybrid searches, and the rows of typed groups."""
+
+import pytest
+
+from tests.local.conftest import prop, uid
+from tests.servers import NEWEST
+
+pytestmark = pytest.mark.not_for("file", "reopened", "http_without_graphql", NEWEST, reason="the same as other forms")
+GROUP = "group { id count groupedBy { path value } hits { text _additional { id } } }"
+TEXTS = ["tides", "tides rise", "tides rise slowly", "tides rise very slowly", "bread"]
+
+
+@pytest.fixture
+def names(client, make_class):
+    """Five chunks, in the order of their scores and distances. Each document has two, and the last has one."""
+    document = make_class(prop("title", "text"))
+    types = {"text": "text", "source": "text", "page": "int", "pages": "int[]", "share": "number", "first": "boolean"}
+    chunk = make_class(*map(prop, types, types.values()), prop("document", document))
+    for n in range(3):
+        client.data_object.create({"title": f"book {n}"}, document, uid(100 + n))
+    for position, text in enumerate(TEXTS):
+        n = position // 2
+        values = {"text": text, "source": f"s{n}", "page": n * 10**7, "pages": [n, 7], "share": n / 2, "first": n == 0}
+        link = [{"beacon": f"weaviate://localhost/{document}/{uid(100 + n)}"}]
+        client.data_object.create(values | {"document": link}, chunk, uid(position), vector=[1.0, position])
+    return chunk, document
+
+
+def rows(query):
+    answer = query.do()
+    assert "errors" not in answer
+    (found,) = answer["data"]["Get"].values()
+    return found
+
+
+@pytest.mark.parametrize("by", ["document", "page", "pages", "share", "first"])
+def test_keyword_and_hybrid_searches_have_the_groups_of_a_vector_search(client, names, by):
+    query = client.query.get(names[0], ["text"]).with_group_by([by], 3, 2).with_additional(GROUP)
+    near = query.copy().with_near_vector([1.0, 0.0])
+
+    assert rows(query.copy().with_hybrid("tides", vector=[1.0, 0.0])) == rows(near) != []
+    assert rows(query.with_bm25("tides")) == rows(near.with_limit(4)) != []
+
+
+def test_the_hits_can_select_the_reference_that_they_are_grouped_by(client, names):
+    chunk, document = names
+    later = '{path: ["text"], operator: Equal, valueText: "rise"}'
+    arguments = f'bm25: {{query: "tides"}} where: {later} groupBy: {{path: ["document"] groups: 5 objectsPerGroup: 1}}'
+    hits = f"best: hits {{ words: text document {{ ... on {document} {{ title }} }} }}"
+
+    answer = client.query.raw(f"{{ Get {{ found: {chunk}({arguments}) {{ _additional {{ group {{ {hits} }} }} }} }} }}")
+
+    assert [row["_additional"]["group"]["best"] for row in answer["data"]["Get"]["found"]] == [
+        [{"words": "tides rise", "document": [{"title": "book 0"}]}],
+        [{"words": "tides rise slowly", "document": [{"title": "book 1"}]}],
+    ]
+
+
+def test_a_search_without_matches_has_no_groups_and_no_warning(client, names):
+    for by in "document", "source":
+        assert rows(client.query.get(names[0]).with_bm25("moon").with_group_by([by], 3, 2).with_additional(GROUP)) == []
+
+
+@pytest.mark.since("1.39")
+def test_the_groups_of_a_hybrid_search_have_the_hits_without_the_keywords(client, names):
+    query = client.query.get(names[0]).with_hybrid("tides", vector=[1.0, 0.0]).with_group_by(["source"], 3, 2)
+
+    groups = [row["_additional"]["group"] for row in rows(query.with_additional(GROUP))]
+
+    assert [hit["text"] for group in groups for hit in group["hits"]] == TEXTS

@@ -1,0 +1,115 @@
+"""The requests and warnings of a keyword search that is grouped by a number, and the rows of typed groups."""
+
+import dataclasses
+from pathlib import Path
+
+import httpx
+import pytest
+
+import weaviate
+from tests.local.conftest import prop, uid
+from tests.typing.typed_library import Article, Author
+from tests.unit.support import client_of
+from weaviate.local import ProductionWarning
+
+SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
+CHUNK = httpx.Response(200, json={"class": "Chunk", "properties": [prop("text", "text"), prop("page", "int")]})
+
+
+def reply(*rows):
+    return httpx.Response(200, json={"data": {"Get": {"Chunk": rows}}})
+
+
+def grouped(client, by):
+    return client.query.get("Chunk").with_bm25("tides").with_group_by([by], 2, 2).with_additional("group { count }")
+
+
+def counts(query):
+    return [row["_additional"]["group"]["count"] for row in query.do()["data"]["Get"]["Chunk"]]
+
+
+def test_a_mock_that_returns_groups_gets_no_other_request():
+    client, server = client_of(reply({"_additional": {"group": {"count": 2}}}))
+
+    assert counts(grouped(client, "page")) == [2]
+    assert server.bodies == [{"query": grouped(client, "page").build()}]
+
+
+def test_an_answer_without_groups_is_followed_by_a_search_that_the_client_groups():
+    results = ({"page": page, "_additional": {"id": uid(n)}} for n, page in enumerate([4, None, 7, 4, 9, 4]))
+    client, _ = client_of(reply(), CHUNK, reply(*results))
+
+    assert counts(grouped(client, "page")) == [2, 1]
+
+
+def test_groups_that_would_pay_for_every_result_warn_and_name_a_way_that_works():
+    client, _ = client_of(reply(), CHUNK)
+
+    with pytest.warns(UserWarning, match="Store its value in a text or uuid property"):
+        assert counts(grouped(client, "page").with_generate("Sum up {text}")) == []
+
+
+def test_no_groups_warn_if_the_class_may_not_be_read():
+    client, _ = client_of(reply(), httpx.Response(403, json={"error": [{"message": "forbidden"}]}))
+
+    with pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left out"):
+        assert counts(grouped(client, "page")) == []
+
+
+def test_local_mode_warns_if_it_gets_the_search_without_the_workaround():
+    with weaviate.Client(":memory:") as client:
+        client.data_object.create({"text": "tides", "page": 1}, "Chunk")
+
+        with pytest.warns(ProductionWarning, match="finds no groups"):
+            assert counts(grouped(client.with_options(repairs=False), "page")) == [1]
+
+
+@pytest.fixture(params=["auto", "graphql"])
+def library(request):
+    """Three articles, in the order of their scores and distances. Ada wrote the first two."""
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api=request.param)) as client:
+        client.schema.create(SCHEMA)
+        ada, bob = Author(name="Ada"), Author(name="Bob")
+        for author in ada, bob:
+            client.data_object.create(author)
+        for n, (title, author) in enumerate([("Tides", ada), ("Spring tides", ada), ("The lowest neap tides", bob)]):
+            article = Article(title=title, word_count=n, has_authors=[author])
+            client.data_object.create(article, uuid=uid(n), vector={"body_vector": [1, n]})
+        yield client
+
+
+def test_a_typed_group_is_its_best_hit(library):
+    query = library.query.get(Article, [Article.title, Article.has_authors.on(Author).name])
+
+    best = query.with_bm25("tides").with_group_by([Article.has_authors], 5, 5).do()
+
+    assert [(row.title, row.has_authors[0].name, str(row.uuid)) for row in best] == [
+        ("Tides", "Ada", uid(0)),
+        ("The lowest neap tides", "Bob", uid(2)),
+    ]
+    assert best[0].additional.group is None
+
+
+def test_the_hits_of_a_typed_group_have_only_their_own_selection(library):
+    query = library.query.get(Article).with_near_vector([1, 0], target="body_vector")
+    query.with_additional([Article.additional.distance, Article.additional.group(Article.word_count)])
+
+    first, second = query.with_group_by([Article.has_authors], 5, 5).do()
+
+    assert (first.title, second.title) == ("Tides", "The lowest neap tides")
+    assert second.additional.distance == second.additional.group.hits[0].additional.distance > 0
+    assert [hit.word_count for hit in first.additional.group.hits] == [0, 1]
+    assert first.additional.group.hits[0].to_dict().keys() == {"wordCount", "_additional"}
+
+
+def test_a_typed_group_becomes_an_object_of_a_result_class(library):
+    @dataclasses.dataclass
+    class Hit:
+        id: str
+        title: str
+
+    query = library.query.get(Article).with_hybrid("tides", vector=[1, 0], target="body_vector")
+
+    hits = query.with_group_by([Article.has_authors], 5, 1).into(Hit).do()
+
+    assert hits == [Hit(uid(0), "Tides"), Hit(uid(2), "The lowest neap tides")]

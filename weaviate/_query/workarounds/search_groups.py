@@ -1,0 +1,196 @@
+"""The workaround for keyword and hybrid searches that are grouped by a cross-reference, a number or a boolean."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, TypeVar
+
+import orjson
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference, properties_by_name, section
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import by_uuids, listed
+from weaviate._query.distance_searches import UUID, selecting
+from weaviate._query.query_nodes import calls_models, with_selections
+from weaviate.gql.document import query_document
+from weaviate.gql.searches import SCORED_SEARCHES
+from weaviate.gql.selection import parse_selection
+from weaviate.search.fields import SelectedField, node_of, select, select_from, selected_fields
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping, Sequence
+
+    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_ADDITIONAL = SelectedField("_additional", "_additional", {}, None)
+_STORED_AS_STRINGS = frozenset({"blob", "blobHash", "date", "string", "text", "uuid"})
+_SCALARS = frozenset({"boolean", "int", "number"})
+
+
+def is_grouped_by_server(property_: Mapping[str, Any]) -> bool:
+    """Return True if the server can group the results of a keyword or hybrid search by this property."""
+    return property_["dataType"][0].removesuffix("[]") in _STORED_AS_STRINGS
+
+
+def grouped(hits: Iterable[T], values: Callable[[T], Iterable[str]], group_by: Mapping[str, Any]) -> dict[str, list[T]]:
+    """Group hits by their `values`, in the order of the groups' first hits, up to the limits in `group_by`.
+
+    As on the server, if one value of a hit would exceed the number of groups, its remaining values are skipped.
+    """
+    most, largest = group_by["groups"], group_by["objectsPerGroup"]
+    groups: dict[str, list[T]] = {}
+    for hit in hits:
+        for value in values(hit):
+            if value not in groups and (len(groups) >= most or largest < 1):
+                break
+            members = groups.setdefault(value, [])
+            if len(members) < largest:
+                members.append(hit)
+    return groups
+
+
+class KeywordGroups(Workaround):
+    """Group the results of a keyword or hybrid search by a property that is not stored as a string.
+
+    Symptom: the server forms no groups, or fails if the hits select the cross-reference that they are grouped by.
+    Remedy: search without groups for only the uuids and that property, group the results in the client, and read the
+    hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
+    Cost: one lookup of the class definition, and usually a second request.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L145-L169
+    """
+
+    name = "groups of a keyword or hybrid search"
+    fault = server_faults.KEYWORD_GROUPS
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"groupBy"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        path = listed(section(request.arguments, "groupBy").get("path"))
+        return len(path) == 1 and bool(request.searches) and set(request.searches) <= set(SCORED_SEARCHES)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        (name,) = listed(request.arguments["groupBy"]["path"])
+        apis = self.server.connection.apis
+        # Looking first saves a search, and its embedding. A mock may not expect a lookup before a query that works.
+        if apis.is_local_mode or not apis.may_be_mock:
+            definition = yield from self.server.definition_if_known(name)
+            property_ = properties_by_name(definition).get(name)
+            if property_ and _can_group(request, property_):
+                return (yield from _group_in_client(request, property_))
+        rows = yield from rows_of(request)
+        if rows:
+            return rows
+        definition = yield from self.server.definition(fresh=True)
+        property_ = properties_by_name(definition).get(name)
+        if property_ is None or is_grouped_by_server(property_):
+            return rows
+        if _can_group(request, property_):
+            return (yield from _group_in_client(request, property_))
+        server_faults.KEYWORD_GROUPS.warn(name)
+        return rows
+
+
+def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
+    """Return True if the server can't form the groups of a request, but the client can."""
+    has_plain_values = is_reference(property_) or property_["dataType"][0].removesuffix("[]") in _SCALARS
+    return has_plain_values and not calls_models(request.given)
+
+
+def _group_in_client(request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
+    """Search without groups, form the groups, and return one row for each group, as the server does."""
+    name = property_["name"]
+    selection = name
+    if is_reference(property_):
+        fragments = (f"... on {target} {{ __typename _additional {{ id }} }}" for target in property_["dataType"])
+        selection = f"{name} {{ {' '.join(fragments)} }}"
+    search = with_selections(request.given, parse_selection(f"{selection} _additional {{ id }}"))
+    results = yield from rows_of(replace(request, given=search).changed(groupBy=None))
+    groups = grouped(results, lambda row: map(_group_name, listed(row.get(name))), request.arguments["groupBy"])
+    uuids = {value: [row["_additional"]["id"] for row in rows] for value, rows in groups.items()}
+
+    rows = _GroupRows(request, name)
+    wanted = [*dict.fromkeys(uuid for each in uuids.values() for uuid in each)]
+    if wanted and (query := rows.hits_query()) is not None:
+        scope = {key: value for key, value in request.arguments.items() if key in {"consistencyLevel", "tenant"}}
+        arguments = {**scope, "where": by_uuids(wanted), "limit": len(wanted)}
+        objects = yield from rows_of(replace(request, given=node_of(query), arguments=arguments))
+        found = {row[_ADDITIONAL.key][UUID.key]: row for row in objects}
+    else:
+        found = {uuid: {_ADDITIONAL.key: {UUID.key: uuid}} for uuid in wanted}
+    # An object that was deleted between the two requests is left out.
+    hits = {value: [found[uuid] for uuid in each if uuid in found] for value, each in uuids.items()}
+    return rows.of([(value, each) for value, each in hits.items() if each])
+
+
+def _group_name(value: Any) -> str:
+    """Return the name that a vector search gives the group of a value: a beacon, or the value as JSON."""
+    if isinstance(value, (bool, int, float)):
+        return orjson.dumps(value).decode()
+    return f"weaviate://localhost/{value['__typename']}/{value['_additional']['id']}"
+
+
+class _GroupRows:
+    """Builds the rows of a grouped search with the fields that a request selects. `name` is the grouping property."""
+
+    def __init__(self, request: ClassRequest, name: str) -> None:
+        (query,) = selected_fields(query_document(request.given), {}, None).fields
+        self._query = replace(query, arguments={})
+        self._name = name
+        self._type = f"{request.class_name}AdditionalGroup"
+        self._hit_fields = _below(query.fields, "_additional", "group", "hits")
+
+    def hits_query(self) -> SelectedField | None:
+        """Return the query that reads the hits, without arguments, or None if they select only what is known."""
+        properties = [field for field in self._hit_fields if field.name not in {"__typename", "_additional"}]
+        vectors = [field for field in _below(self._hit_fields, "_additional") if field.name == "vector"]
+        if not properties and not vectors:
+            return None
+        return selecting(self._query, [*properties, selecting(_ADDITIONAL, [UUID, *vectors])])
+
+    def of(self, groups: Sequence[tuple[str, Rows]]) -> Rows:
+        """Return one row for each group, which is a pair of its name and its hits."""
+        return [self._row(number, value, hits) for number, (value, hits) in enumerate(groups)]
+
+    def _row(self, number: int, value: str, hits: Rows) -> JsonObject:
+        def group_value(field: SelectedField) -> Any:
+            if field.name == "groupedBy":
+                return select_from({"path": [self._name], "value": value}, field.fields, f"{self._type}GroupedBy")
+            if field.name == "hits":
+                return [self._hit(hit, field) for hit in hits]
+            return {"id": number, "count": len(hits), "minDistance": 0, "maxDistance": 0}.get(field.name)
+
+        def additional_value(field: SelectedField) -> JsonObject | None:
+            return select(field.fields, self._type, group_value) if field.name == "group" else None
+
+        def row_value(field: SelectedField) -> JsonObject | None:
+            if field.name != "_additional":
+                return None
+            return select(field.fields, f"{self._query.name}Additional", additional_value)
+
+        return select(self._query.fields, self._query.name, row_value)
+
+    def _hit(self, found: JsonObject, hits: SelectedField) -> JsonObject:
+        additional = found[_ADDITIONAL.key]
+        known = {"id": additional[UUID.key], "distance": 0}
+
+        def additional_value(field: SelectedField) -> Any:
+            return known[field.name] if field.name in known else additional.get(field.key)
+
+        def hit_value(field: SelectedField) -> Any:
+            if field.name != "_additional":
+                return found.get(field.key)
+            return select(field.fields, f"{self._type}HitsAdditional", additional_value)
+
+        return select(hits.fields, f"{self._type}Hits", hit_value)
+
+
+def _below(fields: Sequence[SelectedField], *path: str) -> list[SelectedField]:
+    """Return the subfields at the end of a path of field names."""
+    found = list(fields)
+    for name in path:
+        found = [inner for field in found if field.name == name for inner in field.fields]
+    return found
