@@ -102,7 +102,7 @@ def test_the_distance_of_a_vector_from_itself_is_nothing() -> None:
     ],
 )
 def test_a_search_by_an_empty_vector_is_an_error(query: str) -> None:
-    with weaviate.Client(":memory:") as client:
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="graphql")) as client:
         client.data_object.create({"title": "sea"}, "Article", vector=[1, 0])
 
         errors = client.query.raw(query)["errors"]

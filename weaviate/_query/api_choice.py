@@ -67,7 +67,7 @@ class _ApiChoice:
         self._fallback = Fallback()
 
     def answer(self) -> StageFlow[JsonObject]:
-        has_messages = self._apis.has_messages
+        has_messages = self._apis.has_search_messages
         translation = self._preferred_translation(only_if_needed=not has_messages)
         if translation is not None:
             try:

@@ -83,7 +83,7 @@ def test_the_size_of_a_batch(spans):
 
 @pytest.mark.parametrize("wanted", [False, True])
 def test_queries_are_in_spans_on_request(spans, wanted):
-    config = weaviate.Config(trace_queries=wanted)
+    config = weaviate.Config(trace_queries=wanted, query_api="graphql")
 
     with weaviate.Client(":memory:", additional_config=config) as client:
         client.schema.create_class({"class": "Article"})

@@ -332,7 +332,7 @@ def _moved(vector: array[float], target: array[float], force: float, sign: int) 
     if len(vector) != len(target):
         raise Refusal(f"can't move a vector with {len(vector)} dimensions to one with {len(target)}")
     if sign > 0 and force > 1:
-        raise Refusal(f"force of moveTo must be between 0 and 1, {force} was given")
+        raise Refusal(f"force of moveTo must be between 0 and 1, {float(force)} was given")
     # The server halves the force in both directions:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modulecomponents/arguments/nearText/searcher_movements.go#L43-L93
     weight = force / 2 * sign

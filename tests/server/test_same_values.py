@@ -1,0 +1,73 @@
+"""Where GraphQL and search messages differ, every default client gets the values of the messages."""
+
+import httpx
+import httpx2
+import pytest
+
+import weaviate
+from tests.local.conftest import prop
+from tests.unit.support import URL, Server
+
+pytestmark = [pytest.mark.since("1.39"), pytest.mark.not_for("reopened", reason="its transport may be a mock")]
+MILLISECONDS = 1_700_000_000_000
+SIZE = {"name": "size", "dataType": ["object"], "nestedProperties": [prop("bytes", "int")]}
+
+
+@pytest.fixture
+def name(client, make_class):
+    properties = prop("title", "text"), prop("at", "int"), prop("times", "int[]"), SIZE
+    name = make_class(*properties, vectorIndexConfig={"distance": "l2-squared"})
+    values = {"title": "Tides", "at": MILLISECONDS, "times": [1, MILLISECONDS], "size": {"bytes": 2**40}}
+    client.data_object.create(values, name, vector=[1.0, 0.5])
+    return name
+
+
+def rows(query):
+    (found,) = query.do()["data"]["Get"].values()
+    return found
+
+
+def test_integers_have_64_bits(client, name):
+    query = client.query.get(name, ["at", "times", "size { bytes }"])
+
+    assert rows(query) == [{"at": MILLISECONDS, "times": [1, MILLISECONDS], "size": {"bytes": 2**40}}]
+
+
+def test_the_hits_of_a_group_have_their_vectors(client, name):
+    query = client.query.get(name).with_near_vector([1.0, 0.0]).with_group_by(["title"], 1, 1)
+
+    (row,) = rows(query.with_additional("group { hits { _additional { vector } } }"))
+
+    assert row["_additional"]["group"]["hits"] == [{"_additional": {"vector": [1.0, 0.5]}}]
+
+
+def test_queries_that_only_messages_accept_are_answered(client, name):
+    as_text = {"path": ["at"], "operator": "GreaterThan", "valueText": "400"}
+    near = client.query.get(name).with_near_vector([1.0, 0.0]).with_additional(["certainty", "distance"])
+
+    assert rows(client.query.get(name, ["title"]).with_where(as_text)) == [{"title": "Tides"}]
+    assert rows(client.query.get(name, ["size"])) == [{"size": {"bytes": 2**40}}]
+    assert rows(near) == [{"_additional": {"certainty": None, "distance": 0.25}}]
+
+
+@pytest.mark.not_for("memory", "file", reason="it has no URL")
+def test_only_a_transport_that_may_be_a_mock_gets_graphql(weaviate_url, back_end, name):
+    class Spy(httpx2.HTTPTransport):
+        """A subclass, as tests write them to watch requests."""
+
+    def time_by(transport):
+        with weaviate.Client(weaviate_url, transport=transport) as client:
+            return rows(client.query.get(name, ["at"]))[0]["at"]
+
+    assert time_by(httpx2.HTTPTransport()) == MILLISECONDS
+    assert time_by(Spy()) == (MILLISECONDS if "DISABLE_GRAPHQL" in back_end.env else None)
+
+
+def test_a_patched_transport_of_httpx_gets_graphql(monkeypatch):
+    server = Server(lambda _: httpx.Response(200, json={"data": {"Get": {"Event": []}}}))
+    monkeypatch.setattr(httpx.HTTPTransport, "handle_request", lambda _, request: server(request))
+
+    with weaviate.Client(URL, transport=httpx.HTTPTransport(), startup_period=None) as client:
+        client.query.get("Event", ["at"]).do()
+
+    assert server.lines == ["POST /v1/graphql"]
