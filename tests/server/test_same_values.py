@@ -63,6 +63,15 @@ def test_only_a_transport_that_may_be_a_mock_gets_graphql(weaviate_url, back_end
     assert time_by(Spy()) == (MILLISECONDS if "DISABLE_GRAPHQL" in back_end.env else None)
 
 
+def test_local_mode_keeps_the_order_of_the_selection():
+    with weaviate.Client(":memory:") as client:
+        client.data_object.create({"title": "Tides", "at": 1}, "Event")
+
+        (row,) = rows(client.query.get("Event", ["title", "at"]).with_additional("id"))
+
+    assert list(row) == ["title", "at", "_additional"]
+
+
 def test_a_patched_transport_of_httpx_gets_graphql(monkeypatch):
     server = Server(lambda _: httpx.Response(200, json={"data": {"Get": {"Event": []}}}))
     monkeypatch.setattr(httpx.HTTPTransport, "handle_request", lambda _, request: server(request))

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import GraphQLError
 
 from weaviate._query.graphql_stages import GraphQLOffError
+from weaviate._query.query_nodes import in_selected_order
 from weaviate._query.staged_query import INVALID_QUERY, PaidCallTracker
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import MESSAGE_PATH, MessagesUnavailableError, RefusedCall, call, is_from_message_api
@@ -77,6 +78,9 @@ class _ApiChoice:
             except MessagesUnavailableError as error:
                 raise _unavailable(error.response, "a search message failed") from None
             if answer is not None:
+                if self._apis.is_local_mode and not self._apis.prefers_messages and answer.get("data"):
+                    # Servers sort the keys. Programs for local mode rely on the order that its GraphQL API gives them.
+                    answer["data"] = in_selected_order(answer["data"], self._query.roots())
                 if "errors" not in answer or self._paid_calls.has_paid or translation.is_best_by_messages:
                     return answer
                 return (yield from _unless_it_fails(self._by_graphql(), answer))

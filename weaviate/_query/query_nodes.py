@@ -6,13 +6,14 @@ Unlike `search/fields.py`, the helpers that change a node keep the order of its 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import argument_node, field_node, fields_of, key_of, selections
 from weaviate.search.fields import SelectedField, Selection, document_of, selected_fields, value_node
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -84,6 +85,32 @@ def count_keys(query: FieldNode) -> list[tuple[str, str]]:
     """Return the response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
     metas = [each for each in fields_of(query) if each.name.value == "meta"]
     return [(key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"]
+
+
+def in_selected_order(data: JsonObject, roots: Iterable[FieldNode]) -> JsonObject:
+    """Return a copy of the data of an answer, with the keys of each object in the order of the query's fields."""
+    ordered: JsonObject = _ordered(data, _key_order(roots))
+    return ordered
+
+
+def _key_order(nodes: Iterable[SelectionNode], order: JsonObject | None = None) -> JsonObject:
+    """Return the response keys of a selection and of its fragments, each with the keys below it. Adds to `order`."""
+    order = {} if order is None else order
+    for node in nodes:
+        _key_order(selections(node), order.setdefault(key_of(node), {}) if isinstance(node, FieldNode) else order)
+    return order
+
+
+def _ordered(value: Any, order: JsonObject) -> Any:
+    if is_list(value):
+        return [_ordered(item, order) for item in value]
+    if not is_object(value):
+        return value
+    result: JsonObject = {}
+    for key, below in order.items():
+        if key in value:
+            result[key] = _ordered(value[key], below) if below else value[key]
+    return result
 
 
 def with_selections(node: FieldNode, chosen: Iterable[SelectionNode]) -> FieldNode:
