@@ -112,6 +112,20 @@ def differences(wanted: ObjectContent, stored: ObjectContent, definition: JsonOb
     return unequal | _unequal_properties(wanted.properties, stored.properties, definition)
 
 
+def differs_in_any_class(wanted: ObjectContent, stored: ObjectContent) -> bool:
+    """Return True if a property has two single values that are unequal, whatever its data type is.
+
+    >>> differs_in_any_class(ObjectContent({"title": "Tides"}, {}), ObjectContent({"title": "Waves"}, {}))
+    True
+    """
+    for name in wanted.properties.keys() & stored.properties.keys():
+        one, other = wanted.properties[name], stored.properties[name]
+        is_single = not (is_list(one) or is_object(one))
+        if is_single and not any(_is_same(one, other, {"dataType": [kind]}) for kind in _STORED_FORMS):
+            return True
+    return False
+
+
 def _unequal_properties(wanted: JsonObject, stored: JsonObject, owner: JsonObject) -> set[str]:
     known, shared = properties_by_name(owner), wanted.keys() & stored.keys()
     unequal = {name for name in shared if not _is_same(wanted[name], stored[name], known.get(name, {}))}

@@ -15,7 +15,7 @@ from weaviate._core.definitions import has_tenants, referred_classes, section
 from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marked_alias, marks_of, under_alias
 from weaviate._server import schema_calls
 from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, is_hidden, read_classes, resolve
-from weaviate._server.error_texts import is_unknown_class
+from weaviate._server.error_texts import EXISTS, is_unknown_class
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -100,7 +100,7 @@ def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
     names = list(dict.fromkeys([*originals.values(), *(name for name in classes if name not in originals)]))
     for name in names:
         response = yield operations.objects_class_head.build(name, uuid)
-        if expect(response, f"Find the class of object {uuid}", 204, 403, 404).status_code == 204:
+        if expect(response, f"Find the class of object {uuid}", *EXISTS, 403, 404).status_code in EXISTS:
             return name
     return names[0]
 

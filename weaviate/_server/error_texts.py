@@ -38,6 +38,9 @@ SHORT_WAITS = 2
 RACES = 3
 """The number of immediate retries for a write that failed because a concurrent write was creating the same class."""
 
+EXISTS = (200, 204)
+"""The statuses of a HEAD request for an object that exists. Servers return 204, and users' mocks often 200."""
+
 
 # Objects, classes and tenants
 
@@ -128,6 +131,16 @@ def class_of_hidden_alias(text: str) -> str | None:
 def lacks_node(text: str) -> bool:
     """Return True if a write failed because a node that holds the shard did not respond."""
     return _has("enough replicas|cannot achieve consistency level|resolve node name|send http request", text)
+
+
+def lacks_leader(text: str) -> bool:
+    """Return True if a node could not ask the leader of its cluster, which has stopped or changed.
+
+    Nothing was written. The status is 500, or 422 for a write whose validation needed the class:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/cluster/raft_query_endpoints.go#L374-L405
+    """
+    causes = "code = (Canceled|Unavailable|DeadlineExceeded)|not the leader|leader not found"
+    return _has(f"failed to execute query: .{{0,100}}({causes})", text)
 
 
 def has_too_many_classes(text: str) -> bool:
@@ -236,6 +249,11 @@ def alias_in_filter(text: str) -> str | None:
     return found[1] if found else None
 
 
+def has_no_replicas(text: str) -> bool:
+    """Return True if GraphQL rejected a query for a clause that only classes with replicas have."""
+    return _has(r"(Unknown argument|Cannot query field) \W*(consistencyLevel|isConsistent)", text)
+
+
 def graphql_refusal(response: Response) -> str | None:
     """Return the reason why this client can't use the GraphQL API at all, or None if the response shows no reason."""
     # A server without classes also returns 422, and /meta does not show that the API is off. So the text decides.
@@ -288,6 +306,7 @@ _NOT_READY = (
     "shard is not ready|is shutting down|already shut or dropped|leader not found|store not open"
     "|rate limit exceeded and will not refresh|wait for rate limit quota"
     "|auto-schema: create collection: .*alias name .+ already exists"  # only the leader has the alias so far
+    "|cannot achieve consistency level .{0,12}: read error"  # a replica has just stopped, and nothing was written
 )
 _USED_UP = r"(?i)limit: 0\b|(per|/)[ _]?(day|month)|daily|monthly"
 _NO_CREDIT = r"(?i)quota|credit|balance"
@@ -308,9 +327,11 @@ def provider_status(text: str) -> int | None:
 def waits_for(text: str) -> int:
     """Return the maximum number of retries, with backoff, for an item that failed with this error text.
 
-    Rate limits and starting nodes get `LONG_WAITS`, and other transient errors of a provider get `SHORT_WAITS`.
-    Permanent errors get 0: for example an invalid value, a wrong API key or an exhausted quota.
+    Rate limits, starting nodes and a change of the leader get `LONG_WAITS`. Other transient errors of a provider get
+    `SHORT_WAITS`. Permanent errors get 0: for example an invalid value, a wrong API key or an exhausted quota.
     """
+    if lacks_leader(text):
+        return LONG_WAITS
     if text.startswith("invalid "):  # this error quotes the user's value, which may contain any of the phrases below
         return 0
     status = provider_status(text)

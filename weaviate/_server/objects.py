@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Literal, TypeVar
 import orjson
 
 from weaviate._core.marks import split_version
-from weaviate._core.objects import ObjectContent, differences
+from weaviate._core.objects import ObjectContent, differences, differs_in_any_class
 from weaviate._core.uuids import uuid_before, uuid_number
 from weaviate._server.aliases import class_to_ask
 from weaviate._server.catalog import ClassNotLoadedError, reading_context, visible_class
-from weaviate._server.error_texts import lower_limit
+from weaviate._server.error_texts import EXISTS, lower_limit
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect
@@ -76,7 +76,7 @@ def object_exists(
     response = yield scoped(operation, class_name)
     if response.status_code == 422 and tenant is not None:
         response = yield from _with_reason(response, uuid, class_name, tenant)
-    exists = expect(response, "Check if object exists", 204, 404).status_code == 204
+    exists = expect(response, "Check if object exists", *EXISTS, 404).status_code in EXISTS
     if exists and class_name is None and (name := (yield from class_to_ask(uuid, tenant))):
         return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
     return exists
@@ -109,6 +109,8 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
     found = ObjectContent.of(stored)
     if not differences(wanted, found, {}):
         return True
+    if differs_in_any_class(wanted, found):
+        return False
     # Servers rewrite some values by their data type: uuids come back in lower case, phone numbers with more fields.
     definition = yield from visible_class(stored.get("class") or sent["class"])
     return definition is not None and not differences(wanted, found, definition)

@@ -1,4 +1,4 @@
-"""The retry policy of jobs, which wait for a server restart, a starting node, or a provider's rate limit.
+"""The retry policy of jobs, which wait for a server restart, a starting node, a new leader, or a rate limit.
 
 Jobs are long-running calls: imports, bulk updates and deletes, iterations, exports, copies and schema changes. A single
 call has only the short retries of the connection.
@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._server.catalog import ClassNotLoadedError, is_loading, visible_class
-from weaviate._server.error_texts import LONG_WAITS, is_class_missing, waits_for
+from weaviate._server.error_texts import LONG_WAITS, is_class_missing, lacks_leader, waits_for
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
@@ -312,8 +312,10 @@ def _retry_limit(error: BaseException) -> int:
     if isinstance(error, WeaviateGraphQLError):
         return waits_for(str(error))
     response = getattr(error, "response", None)
+    if not isinstance(response, Response):
+        return 0
     # Below status 500, the text may quote a user's value that looks like a provider's error.
-    return waits_for(response.text) if isinstance(response, Response) and response.status_code >= 500 else 0
+    return waits_for(response.text) if response.status_code >= 500 or lacks_leader(response.text) else 0
 
 
 def _may_be_node_restart(error: WeaviateBaseError) -> bool:

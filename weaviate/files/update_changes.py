@@ -19,7 +19,7 @@ from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, 
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
 from weaviate._server.catalog import ClassNotLoadedError
-from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.error_texts import EXISTS, is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import expect
@@ -269,7 +269,7 @@ class Changes:
             yield from self._check_missing(body, response)
             self._creation(change)
         else:
-            expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", 204)
+            expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", *EXISTS)
         return is_missing
 
     def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:
