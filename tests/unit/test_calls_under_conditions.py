@@ -38,12 +38,12 @@ data_object.exists:missing           1       1      1      1      1        2!   
 data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
 data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
-data_object.iterate:where            4       4      4      4      4        7!     5     4     7                7
-data_object.iterate:exact            4       4      4      4      4        7!    2!     4     7                7
-data_object.iterate:properties       5       5      5      5      5        4!     3     5     7                7
+data_object.iterate:where            4       4      4      4      4        8!     5     4     7                7
+data_object.iterate:exact            4       4      4      4      4        8!    2!     4     7                7
+data_object.iterate:properties       5       5      5      5      5        5!     3     5     7                7
 data_object.export                   3       3      3      3      3        2!    1!     3    10               10
-data_object.export:where             4       4      4      4      4        7!    1!     4     7                7
-data_object.export:exact             4       4      4      4      4        7!    1!     4     7                7
+data_object.export:where             4       4      4      4      4        8!    1!     4     7                7
+data_object.export:exact             4       4      4      4      4        8!    1!     4     7                7
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
 reference.delete                     1       1      1      1      1        1!     1     1     1                1
@@ -54,8 +54,8 @@ batch.create_objects                 1       1      1      1      1        1!   
 batch.create_references              1       1      1      1      1        1!     1     1     1                1
 batch.flush                          1       1      1      1      1        1!     1     1     1                1
 batch.import_objects                 2       2      2      2      2        2!     2     2     2                2
-batch.import_objects:skip            3       3      3      3      3       11!     5     3     3                3
-batch.import_objects:skip_many       3       3      3      3      3       11!     5     3     3                3
+batch.import_objects:skip            3       3      3      3      3       11!     6     3     3                3
+batch.import_objects:skip_many       3       3      3      3      3       11!     6     3     3                3
 batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
 batch.update_objects:upsert          7      11      7      7      7        3!     6     7    12                7
 batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
@@ -79,14 +79,14 @@ data_object.validate:wrong          P     2       3!         1               1  
 data_object.exists                  P     2       3!        1?              1?                         1?
 data_object.exists:missing          P     2       3!         1               1                          1
 data_object.get_by_id               P     2       3!        1?              1?                         1?
-data_object.get                     P     2       3!        1?              1?                         5!
-data_object.iterate                 P     3       23        12              22                        59w
-data_object.iterate:where           P     7       27        14              30                        50w
-data_object.iterate:exact           P     7       27        14              30                        50w
-data_object.iterate:properties      P     8       27        15              25                        51w
-data_object.export                  P     6       25        13              23                        54w
-data_object.export:where            P     7       27        14              30                        50w
-data_object.export:exact            P     7       27        14              30                        50w
+data_object.get                     P     2       3!        1?              1?                         6!
+data_object.iterate                 P     3       23        12              22                        64w
+data_object.iterate:where           P     7       28        17              31                        45w
+data_object.iterate:exact           P     7       28        17              31                        45w
+data_object.iterate:properties      P     8       27        17              27                        46w
+data_object.export                  P     6       26        15              25                        49w
+data_object.export:where            P     7       28        17              31                        45w
+data_object.export:exact            P     7       28        17              31                        45w
 reference.add                       P    1!       1!        1!              1!                         1!
 reference.update                    P    1!       1!        1!              1!                         1!
 reference.delete                    P    1!       1!        1!              1!                         1!
@@ -97,20 +97,20 @@ batch.create_objects                4     2       4!         6               6  
 batch.create_references             P     4       4!         6              21                         21
 batch.flush                         4     2       4!         6               6                          6
 batch.import_objects                5     5       23         7               9                          9
-batch.import_objects:skip           6     6       24        10              12                         15
-batch.import_objects:skip_many      8     6       24        10              12                         15
+batch.import_objects:skip           6     6       24        10              12                         17
+batch.import_objects:skip_many      8     6       24        10              12                         17
 batch.update_objects                5     4       23        17              24                         20
-batch.update_objects:upsert        10    12       30        18              34                         45
-batch.update_objects:where          7     7       25        12              22                        48w
-batch.update_objects:exact          8     8       26        12              25                        43w
+batch.update_objects:upsert        10    12       30        21              37                         50
+batch.update_objects:where          7     7       25        13              23                        53w
+batch.update_objects:exact          8     8       26        16              29                        48w
 batch.delete_objects                P    3!       2!        2!              2!                         3!
-batch.delete_objects:all            P     6       24        12              15                         20
+batch.delete_objects:all            P     6       24        12              27                         34
 batch.delete_objects:words          P    6!       4!        3!              3!                         4!
 batch.delete_objects:exact          P    1!       29        12              27                        43w
-query.get                          3!     2       3!        3!              4!                         4!
-query.multi_get                    3!     2       3!        3!              4!                         4!
-query.aggregate                    3!     2       3!        3!              4!                         4!
-query.raw                          3!     2       3!        3!              4!                         4!
+query.get                          3!     2       3!        4!              5!                         5!
+query.multi_get                    3!     2       3!        4!              5!                         5!
+query.aggregate                    3!     2       3!        4!              5!                         5!
+query.raw                          3!     2       3!        4!              5!                         5!
 
 call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUORUM+viewer
 data_object.create                          1          1                  1             1!
@@ -140,8 +140,8 @@ batch.create_objects                        1          1                  1     
 batch.create_references                     1          1                  1             1!
 batch.flush                                 1          1                  1             1!
 batch.import_objects                        2          2                  2             3!
-batch.import_objects:skip                   7          7                  7             9!
-batch.import_objects:skip_many              5          5                  5            15!
+batch.import_objects:skip                   8          8                  8            11!
+batch.import_objects:skip_many              8          8                  8            17!
 batch.update_objects                        2          2                  2             2!
 batch.update_objects:upsert                 7          7                  7             3!
 batch.update_objects:where                 12         12                 13            7!w
@@ -155,48 +155,48 @@ query.multi_get                            1?         1?                 1?     
 query.aggregate                             1          1                  1              1
 query.raw                                  1?         1?                 1?              1
 
-call                             QUORUM+stale+alias+app  QUORUM+stale+own+503
-data_object.create                                    1                     2
-data_object.update                                    1                    1!
-data_object.replace                                   1                     2
-data_object.delete                                    1                     2
-data_object.validate                                  1                     2
-data_object.validate:wrong                            1                     2
-data_object.exists                                    1                     2
-data_object.exists:missing                            1                     2
-data_object.get_by_id                                 1                     2
-data_object.get                                      1?                    6?
-data_object.iterate                                 11w                   28w
-data_object.iterate:where                           12w                   26w
-data_object.iterate:exact                           12w                   26w
-data_object.iterate:properties                      14w                   26w
-data_object.export                                  12w                   31w
-data_object.export:where                            12w                   26w
-data_object.export:exact                            12w                   26w
-reference.add                                         1                    1!
-reference.update                                      1                    1!
-reference.delete                                      1                    1!
-batch.add_data_object                                 1                     3
-batch.add_reference                                   1                     6
-batch.create_object                                   1                     2
-batch.create_objects                                  1                     2
-batch.create_references                               1                     4
-batch.flush                                           1                     2
-batch.import_objects                                  2                     5
-batch.import_objects:skip                             7                    15
-batch.import_objects:skip_many                        5                    12
-batch.update_objects                                  2                     7
-batch.update_objects:upsert                           7                    20
-batch.update_objects:where                          12w                   24w
-batch.update_objects:exact                          13w                   25w
-batch.delete_objects                                  3                    8!
-batch.delete_objects:all                              3                    13
-batch.delete_objects:words                            7                   14!
-batch.delete_objects:exact                          15w                    1!
-query.get                                            1?                    2?
-query.multi_get                                      1?                    2?
-query.aggregate                                       1                     2
-query.raw                                            1?                    2?
+call                             QUORUM+stale+alias+app  QUORUM+stale+own+503  election  QUORUM+election+alias
+data_object.create                                    1                     2         1                      1
+data_object.update                                    1                    1!        1!                     1!
+data_object.replace                                   1                     2         1                      1
+data_object.delete                                    1                     2         1                      1
+data_object.validate                                  1                     2         1                      1
+data_object.validate:wrong                            1                     2         1                      1
+data_object.exists                                    1                     2         1                      1
+data_object.exists:missing                            1                     2         1                      1
+data_object.get_by_id                                 1                     2         1                      1
+data_object.get                                      1?                    6?         1                      1
+data_object.iterate                                 11w                   28w         2                     23
+data_object.iterate:where                           12w                   26w         4                     27
+data_object.iterate:exact                           12w                   26w         4                     27
+data_object.iterate:properties                      14w                   26w         5                     29
+data_object.export                                  12w                   31w         3                     27
+data_object.export:where                            12w                   26w         4                     27
+data_object.export:exact                            12w                   26w         4                     27
+reference.add                                         1                    1!         1                      1
+reference.update                                      1                    1!         1                      1
+reference.delete                                      1                    1!         1                      1
+batch.add_data_object                                 1                     3         4                      4
+batch.add_reference                                   1                     6         1                      1
+batch.create_object                                   1                     2         4                      4
+batch.create_objects                                  1                     2         4                      4
+batch.create_references                               1                     4         1                      1
+batch.flush                                           1                     2         4                      4
+batch.import_objects                                  2                     5         5                      5
+batch.import_objects:skip                             8                    16         6                     10
+batch.import_objects:skip_many                        8                    16         6                     10
+batch.update_objects                                  2                     7         5                      5
+batch.update_objects:upsert                           7                    20        10                     10
+batch.update_objects:where                          12w                   24w         7                     15
+batch.update_objects:exact                          13w                   25w         8                     16
+batch.delete_objects                                  3                    8!        2!                     2!
+batch.delete_objects:all                              3                    13         8                      9
+batch.delete_objects:words                            7                   14!        4!                     4!
+batch.delete_objects:exact                          15w                    1!        10                     18
+query.get                                            1?                    2?         1                      1
+query.multi_get                                      1?                    2?         1                      1
+query.aggregate                                       1                     2         1                      1
+query.raw                                            1?                    2?         1                      1
 """
 ARGUMENTS = {
     "plain": "the name of the class, and dicts",
@@ -216,6 +216,7 @@ CAUSES = {
     "429": "too many requests",
     "503": "status code: 503",
     "restart": "connection refused",
+    "election": "failed to execute query",
     "starting": "404|could not find|index for|not found in schema|failed to get class|alias name|no graphql|Cannot query field",
 }
 """What the error of a call must say under each fault that can make it raise."""
@@ -325,6 +326,13 @@ def test_jobs_outlast_each_fault_and_do_with_an_applications_key():
     ]
 
     assert given_up == []
+
+
+def test_reads_of_one_replica_need_no_leader():
+    reads = ("data_object.exists", "data_object.get", "data_object.iterate", "data_object.export", "query.")
+    rows = [row for call, row in CELLS.items() if call.startswith(reads)]
+
+    assert [row["election"] for row in rows] == [row["plain"] for row in rows]
 
 
 def test_each_public_call_has_a_row_and_each_condition_a_column():

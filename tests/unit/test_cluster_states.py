@@ -1,7 +1,9 @@
 """Jobs on a cluster with a node that is starting or behind, and what clients remember about classes."""
 
 import json
+import math
 import re
+from dataclasses import replace
 from uuid import UUID
 
 import pytest
@@ -178,6 +180,37 @@ def test_an_import_skips_what_other_replicas_have(refused, level, skipped):
     assert (result.skipped, result.stored) == (skipped, 8 - skipped)
 
 
+class WithDeletions(Node):
+    """A node of a cluster in which one replica has missed the deletion of all but three objects."""
+
+    def __init__(self, *, is_stale):
+        self.majority = None
+        super().__init__(8 if is_stale else 3)
+        self.majority, self.stale = Node(3), Node(8)
+
+    def send(self, request, deadline):
+        if self.majority and request.method == "HEAD":
+            return self.majority.send(request, deadline)
+        if self.majority and request.method == "DELETE":  # a dry run finds the objects of any replica
+            return self.stale.send(request, deadline)
+        response = super().send(request, deadline)
+        if b"isConsistent" not in (request.content or b""):
+            return response
+        rows = [{"_additional": {"id": uuid, "isConsistent": uuid in IDS[:3]}} for uuid in IDS if uuid in response.text]
+        return answer(200, {"data": {"Get": {"Note": rows}}})
+
+
+@pytest.mark.parametrize("is_stale", [True, False], ids=["the asked node", "another node"])
+@pytest.mark.parametrize("level", [None, "QUORUM", "ALL"])
+def test_an_import_skips_no_object_that_only_a_replica_with_missed_deletions_has(is_stale, level):
+    node = WithDeletions(is_stale=is_stale)
+    client = weaviate.Client(URL, transport=node, additional_config=weaviate.Config(query_api="graphql"))
+
+    result = client.batch.configure(consistency_level=level).import_objects(PAID, "Note", if_exists="skip")
+
+    assert (result.skipped, result.stored) == (3, 5)
+
+
 @pytest.mark.parametrize(("factor", "look_ups"), [(1, ["POST"]), (3, ["POST", "DELETE", "HEAD"])])
 def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
     node = Node(3, factor=factor)
@@ -321,6 +354,102 @@ def test_clients_of_with_options_share_what_they_know_only_with_the_same_credent
     assert (requests(timeout=5), requests(headers={"x-request-id": "7"})) == (1, 1)
     assert (requests(headers=anna), requests(headers=anna)) == (first, 1)
     assert first > 1
+
+
+class WithOldDefinition(Node):
+    """A node that does not have the property `remark` yet, until it has loaded its classes or forever."""
+
+    is_behind = False
+
+    def send(self, request, deadline):
+        response = super().send(request, deadline)
+        if ("consistency", "false") in request.headers and (self.is_behind or self.clock() < self.loading_until):
+            return answer(200, response.json() | {"properties": response.json()["properties"][:1]})
+        return response
+
+
+def test_the_leader_is_asked_before_a_property_counts_as_unknown():
+    node = WithOldDefinition()
+    node.is_behind = True
+
+    assert len([*node.client.data_object.iterate("Note", properties=["remark"])]) == 8
+
+
+def test_an_export_does_not_keep_the_definition_of_a_starting_node():
+    node = WithOldDefinition()
+    node.loading_until = node.clock() + 5
+
+    assert "remark" in node.client.data_object.export("Note", parallel=1).to_arrow().column_names
+
+
+@pytest.mark.parametrize("call", ["exists", "skip", "dry run"])
+def test_status_200_for_head_means_that_an_object_exists(call):
+    node = Node(factor=1)
+    node.refused = ("POST /v1/graphql", "POST /v1/grpc-web")
+    node.while_loading = lambda request: answer(200, {}) if request.method == "HEAD" else None
+    node.loading_until = math.inf
+    rows = [{"id": str(UUID(int=1)), "status": "paid"}]
+    calls = {
+        "exists": lambda: node.client.data_object.exists(rows[0]["id"], "Note"),
+        "skip": lambda: node.client.batch.import_objects(rows, "Note", if_exists="skip").skipped,
+        "dry run": lambda: node.client.batch.update_objects("Note", rows, dry_run=True).updated,
+    }
+
+    assert calls[call]() == 1
+
+
+def test_an_update_waits_for_a_replica_that_has_just_frozen():
+    text = 'search index note: cannot achieve consistency level "QUORUM": read error: context deadline exceeded'
+    node = Node()
+    node.while_loading = lambda request: (
+        answer(500, {"error": [{"message": text}]}) if request.method == "PATCH" else None
+    )
+    node.loading_until = node.clock() + 5
+
+    node.client.batch.update_objects("Note", PAID)
+
+    assert node.statuses() == ["paid"] * 8
+
+
+class LosingResponse(Node):
+    """A node whose first response to a deletion is lost. `meanwhile` runs before that deletion."""
+
+    def __init__(self, meanwhile=lambda _: None):
+        self.meanwhile = meanwhile
+        super().__init__(3, factor=1)
+
+    def send(self, request, deadline):
+        if not self.meanwhile or request.method != "DELETE" or IDS[0] not in self._matches(request, deadline):
+            return super().send(request, deadline)
+        self.meanwhile(self.owner)
+        self.meanwhile = None
+        super().send(request, deadline)
+        return answer(502)
+
+    def _matches(self, request, deadline):
+        body = json.loads(request.content)
+        dry_run = replace(request, content=json.dumps(body | {"dryRun": True, "output": "verbose"}).encode())
+        return "" if body["dryRun"] else super().send(dry_run, deadline).text
+
+
+@pytest.mark.parametrize("changed", [[], IDS[1:2]], ids=["alone", "beside an update"])
+def test_an_exact_delete_counts_what_a_request_without_a_response_has_deleted(changed):
+    node = LosingResponse(lambda other: [other.data_object.update({"status": "new"}, "Note", each) for each in changed])
+    deleted = [{"id": uuid, "status": "SUCCESS"} for uuid in IDS[:3] if uuid not in changed]
+
+    results = node.client.batch.delete_objects("Note", OLD, output="verbose", exact=True)["results"]
+
+    assert (results["successful"], results["failed"], results["objects"]) == (len(deleted), 0, deleted)
+    assert node.statuses() == ["new"] * len(changed)
+
+
+def test_a_repeated_delete_says_that_it_cannot_count_what_a_request_without_a_response_has_deleted(caplog):
+    node = LosingResponse()
+
+    node.client.batch.delete_objects("Note", OLD, all=True)
+
+    assert "the deletion can't count" in caplog.text
+    assert node.statuses() == []
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")

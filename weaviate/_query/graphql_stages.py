@@ -70,7 +70,7 @@ def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
     answer: JsonObject = yield query
     errors: list[Any] = answer["errors"] if is_list(answer.get("errors")) else []
     names = [(error, name) for error in errors if (name := _unknown_class(error))]
-    classes = yield from resolve_all(name for _, name in names)
+    classes = yield from resolve_all([name for _, name in names], node_first=True)
     failed = [error for error, name in names if classes[name] != name]
     if not failed:
         return answer

@@ -217,7 +217,8 @@ class LookUps:
 
     def count(self, where: JsonObject | None = None, **arguments: Any) -> StageFlow[int]:
         """Return the number of matches of a filter, including expired objects. The server reads every match."""
-        groups = yield from self._ask("Aggregate", "meta{count}", {"where": where, **arguments})
+        arguments = {"where": where, **arguments, "limit": count_limit(where)}
+        groups = yield from self._ask("Aggregate", "meta{count}", arguments)
         return sum(section(group, "meta").get("count") or 0 for group in groups)
 
     def count_negated(self, where: JsonObject, subject: str | None) -> StageFlow[int]:
@@ -326,6 +327,16 @@ class LookUps:
                 self._class_name,
                 remedy,
             )
+
+
+def count_limit(where: object) -> int | None:
+    """Return the `limit` with which a count of the matches of `where` needs only one replica of each shard.
+
+    A count without any argument asks all replicas, and waits a minute for a node that has just stopped. A `limit`
+    avoids that, and changes nothing else, because it only applies to groups:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/entities/aggregation/params.go#L83
+    """
+    return 1 if where is None else None
 
 
 def uuids_of(rows: Iterable[JsonObject]) -> list[str]:

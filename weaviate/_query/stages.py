@@ -12,7 +12,7 @@ from weaviate._query.conditions import by_uuids, combined, with_enum_names
 from weaviate._query.default_vector import with_default_vectors
 from weaviate._query.distance_searches import with_whole_distance
 from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
-from weaviate._query.look_ups import uuids_of
+from weaviate._query.look_ups import count_limit, uuids_of
 from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
@@ -191,6 +191,8 @@ class QueryApi:
         from weaviate.gql.aggregate import AggregateQuery
 
         query = AggregateQuery[Any](name, None).with_meta_count().with_where(where)
+        if limit := count_limit(where):
+            query = query.with_limit(limit)
         groups = yield from self._rows(query, tenant, as_written=as_written)
         return sum(group["meta"]["count"] for group in groups)
 
@@ -211,7 +213,17 @@ class QueryApi:
         With a consistency `level`, return only the uuids of objects that the server reports as consistent at that
         level.
         """
-        found: set[str] = set()
+        found = yield from self.consistency_of(name, tenant, uuids, level)
+        return {uuid for uuid, is_consistent in found.items() if is_consistent or not level}
+
+    def consistency_of(
+        self, name: str, tenant: str | None, uuids: Sequence[str], level: str
+    ) -> Flow[dict[str, bool | None]]:
+        """Map each of the `uuids` that one replica has to True if the replicas that `level` asks have the same version.
+
+        The values are None if `level` is "", or if the class has no replicas.
+        """
+        found: dict[str, bool | None] = {}
         while chunk := list(uuids[: self._uuids_at_once]):
             query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(chunk))
             if level:
@@ -223,7 +235,7 @@ class QueryApi:
                     raise
                 self._uuids_at_once = lower
             else:
-                found.update(uuids_of(row for row in rows if not level or row["_additional"]["isConsistent"]))
+                found |= {row["_additional"]["id"]: row["_additional"].get("isConsistent") for row in rows}
                 uuids = uuids[len(chunk) :]
         return found
 

@@ -2,6 +2,11 @@
 
 The functions always send a request. `Catalog` caches class definitions for callers that tolerate a stale definition.
 Aliases are not cached, because an alias can move to another class at any time.
+
+By default, the leader of a cluster answers a lookup, which takes long if the leader has just stopped. Writes need the
+leader anyway. Reads don't, so a lookup for a read passes `node_first=True`. The node that receives the request then
+returns the definition that it uses for queries. Only if that node lacks the class is the leader asked, because the
+class may be new or the node may be starting.
 """
 
 from __future__ import annotations
@@ -59,9 +64,21 @@ def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None
     By default, the leader of the cluster answers. With `from_leader=False`, the node that receives the request returns
     its own version of the definition, which is the version that it uses for queries.
     """
-    operation = operations.schema_objects_get.build(name, consistency=None if from_leader else False)
-    response = expect((yield operation), f"Get class {name}", 200, 404)
+    response = yield operations.schema_objects_get.build(name, consistency=None if from_leader else False)
+    return _definition_in(response, name)
+
+
+def _definition_in(response: Response, name: str) -> JsonObject | None:
+    expect(response, f"Get class {name}", 200, 404)
     return None if response.status_code == 404 else decode_object(response, f"Get class {name}")
+
+
+def _request_class(name: str, *, node_first: bool) -> Flow[Response]:
+    if node_first:
+        response = yield operations.schema_objects_get.build(name, consistency=False)
+        if response.status_code != 404:
+            return response
+    return (yield operations.schema_objects_get.build(name))
 
 
 def class_exists(name: str) -> Flow[bool]:
@@ -69,13 +86,13 @@ def class_exists(name: str) -> Flow[bool]:
     return expect((yield operations.schema_objects_get.build(name)), f"Get class {name}", 200, 404).status_code == 200
 
 
-def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
+def read_class(name: str, *, suggest: bool = True, node_first: bool = False) -> Flow[JsonObject]:
     """Return the definition of a class. Raise `ClassNotFoundError` if the class does not exist.
 
     With `suggest`, a name that is not found is also looked up as an alias, because the node may not have loaded its
     aliases yet. If the name is not an alias either, the error suggests the most similar class name.
     """
-    response = yield operations.schema_objects_get.build(name)
+    response = yield from _request_class(name, node_first=node_first)
     is_missing = response.status_code == 404
     if not suggest:
         context = f"Get class {name}, which does not exist" if is_missing else f"Get class {name}"
@@ -99,13 +116,13 @@ class ClassLookUp(NamedTuple):
     may_exist: bool
 
 
-def look_up_class(name: str, *, follows_alias: bool = True) -> Flow[ClassLookUp]:
+def look_up_class(name: str, *, follows_alias: bool = True, node_first: bool = False) -> Flow[ClassLookUp]:
     """Look up a class without raising an error if a role or a proxy forbids the lookup.
 
     With `follows_alias`, a name that is not found is also looked up as an alias.
     """
     try:
-        definition = yield from find_class(name)
+        definition = _definition_in((yield from _request_class(name, node_first=node_first)), name)
     except UnexpectedStatusCodeException as error:
         if not is_hidden(error):
             raise
@@ -127,9 +144,14 @@ def _behind_alias(name: str) -> Flow[ClassLookUp]:
     return (yield from look_up_class(stored, follows_alias=False))
 
 
-def visible_class(name: str) -> Flow[JsonObject | None]:
+def find_class_for_query(name: str) -> Flow[JsonObject | None]:
+    """Return the definition of a class as `find_class` does, but ask the leader only if the node lacks the class."""
+    return _definition_in((yield from _request_class(name, node_first=True)), name)
+
+
+def visible_class(name: str, *, node_first: bool = False) -> Flow[JsonObject | None]:
     """Return the definition of a class, or None if the class is missing or the client may not read it."""
-    return (yield from look_up_class(name)).definition
+    return (yield from look_up_class(name, node_first=node_first)).definition
 
 
 def is_hidden(error: UnexpectedStatusCodeException) -> bool:
@@ -222,12 +244,19 @@ def _class_of_alias(name: str, response: Response) -> str | None:
     return (found or {}).get("class")
 
 
-def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
+def resolve_all(names: Iterable[str], *, node_first: bool = False) -> Flow[dict[str, str]]:
     """Map each name to its class: an alias to the class that it points to, and any other name to itself."""
     classes: dict[str, str] = {}
     for name in dict.fromkeys(names):
-        classes[name] = yield from resolve(name)
+        # Only the leader answers a request for an alias, but each node returns the class of an alias that it knows.
+        definition = (yield from _class_on_node(name)) if node_first else None
+        classes[name] = (definition or {}).get("class") or (yield from resolve(name))
     return classes
+
+
+def _class_on_node(name: str) -> Flow[JsonObject | None]:
+    response = yield operations.schema_objects_get.build(name, consistency=False)
+    return object_or_none(response) if response.status_code == 200 else None
 
 
 def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
@@ -390,7 +419,7 @@ class Catalog:
         if known.is_current and not fresh:
             definition: JsonObject | None = known.value
             return definition
-        return (yield from self.learn(name, visible_class(name)))
+        return (yield from self.learn(name, visible_class(name, node_first=True)))
 
     def _own(self, key: Hashable) -> Hashable:
         """Return the key under which the current sender's entry is stored."""

@@ -24,6 +24,7 @@ from weaviate.batch.outcomes import failed_result
 from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
+from weaviate.connect.flow import Detached
 from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import WeaviateBaseError, item_error
 from weaviate.util import check_batch_result
@@ -55,6 +56,9 @@ calling_back: ContextVar[Engine | None] = ContextVar("weaviate_batch_callback", 
 
 _LOG = logging.getLogger("weaviate")
 _engines: weakref.WeakSet[Engine] = weakref.WeakSet()
+
+_POLL_WAIT_SECONDS = 0.5
+"""The time that a batch waits for the statistics of the nodes. A later response still adapts the batch size."""
 
 
 class Engine:
@@ -281,11 +285,14 @@ class Engine:
         """Fetch the queue length of the nodes, and adapt the dynamic batch size to it.
 
         This happens at most once in `POLL_SECONDS`. Polling stops for good if the server does not provide the
-        statistics.
+        statistics. The server asks every node, so the batch does not wait for a slow response.
         """
         if self._next_poll is None or self.settings.mode != "dynamic" or self.connection.clock() < self._next_poll:
             return
         self._next_poll = self.connection.clock() + POLL_SECONDS
+        yield Detached(self._read_queue_length(), _POLL_WAIT_SECONDS)
+
+    def _read_queue_length(self) -> Steps[None]:
         connection = self.connection.with_options(timeouts=Timeouts(POLL_SECONDS, POLL_SECONDS), retry=NO_RETRIES)
         try:
             seconds = yield from connection.steps(queue_seconds())

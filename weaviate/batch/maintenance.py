@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import math
 import time
 from contextlib import suppress
@@ -15,7 +16,7 @@ from weaviate._core.hints import with_advice
 from weaviate._core.uuids import uuid_text
 from weaviate._server.catalog import find_class, read_nodes
 from weaviate._server.error_texts import has_no_delete_reply, lacks_resources
-from weaviate._server.patience import Patience
+from weaviate._server.patience import Patience, may_be_stored, may_pass
 from weaviate._server.schema_calls import list_shards
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -28,6 +29,7 @@ from weaviate.exceptions import (
     QueryTypeError,
     QueryValueError,
     UnexpectedStatusCodeException,
+    WeaviateBaseError,
     WeaviateConnectionError,
     item_error,
 )
@@ -45,6 +47,7 @@ if TYPE_CHECKING:
 POLL_SECONDS = 0.25
 _BUSY = frozenset({"INDEXING", "LOADING"})
 _CONTEXT = "Delete in batch"
+_LOG = logging.getLogger("weaviate")
 
 _FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
 """The reply entry that represents a failed shard when the server gives no reason."""
@@ -147,13 +150,36 @@ class Deletion:
             room = int(min(len(uuids), most - totals["matches"]))
             totals["matches"] += len(uuids)
             if room > 0:
-                send = partial(self._delete_targets, targets, uuids[:room], dry_run=dry_run)
-                page = yield from patience.retry_flow(send, self.class_name)
+                page = yield from self._delete_page(targets, uuids[:room], dry_run=dry_run)
                 totals["failed"] += _count(page, "failed")
                 totals["successful"] += _count(page, "successful")
                 objects += _objects(page)
         results = section(answer, "results") | totals | {"objects": objects or None}
         return self._with_original_filter(answer | {"results": results}, nothing)
+
+    def _delete_page(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
+        """Delete one page of exact matches, with retries. The counts include what a failed attempt has deleted."""
+        from weaviate._query.conditions import by_uuids
+        from weaviate.gql.where import rest_where
+
+        attempts = 0
+
+        def attempt() -> Flow[JsonObject]:
+            nonlocal attempts
+            attempts += 1
+            return self._delete_targets(targets, uuids, dry_run=dry_run)
+
+        answer = yield from targets.patience.retry_flow(attempt, self.class_name)
+        if attempts == 1 or dry_run or _count(answer, "matches") == len(uuids):
+            return answer
+        # An object that no longer matched was either deleted, or changed by another program.
+        remaining = replace(self, where=rest_where(by_uuids(uuids)), output="verbose")
+        left = yield from targets.patience.retry_flow(partial(remaining._request, dry_run=True), self.class_name)
+        number = max(0, len(uuids) - _count(left, "matches") - _count(answer, "successful"))
+        listed = {item.get("id") for item in _objects(answer) + _objects(left)}
+        deleted = [{"id": uuid, "status": "SUCCESS"} for uuid in uuids if uuid not in listed]
+        # A read-only shard does not list its objects, so the uuids are known only if their number agrees.
+        return _with_deleted(answer, number, deleted if self.output == "verbose" and len(deleted) == number else [])
 
     def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
         """Delete the objects with these uuids, which were found by comparing whole texts.
@@ -287,13 +313,22 @@ class Deletion:
         patience = Patience(self.connection, "the deletion")
         deletion = self
         while True:
-            answer = yield from patience.retry_flow(deletion.once, self.class_name)
+            answer = yield from patience.retry_flow(deletion._once_or_log, self.class_name)
             deletion = replace(self, warns=False)
             should_continue = 0 < _count(answer, "successful") < _count(answer, "matches")
             if not should_continue:
                 return _with_deleted(_with_remaining_failed(answer), number, deleted)
             number += _count(answer, "successful")
             deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
+
+    def _once_or_log(self) -> Flow[JsonObject]:
+        """Run `once`. If its response is lost, log that the totals of a repeated deletion may be too low."""
+        try:
+            return (yield from self.once())
+        except WeaviateBaseError as error:
+            if may_pass(error) and may_be_stored(error):
+                _LOG.warning("the deletion can't count what a failed request may have deleted: %s", error)
+            raise
 
     def _should_use_message(self) -> Flow[bool]:
         """Return True if the deletion should be sent over the message API, which uses the server's clock.

@@ -143,7 +143,7 @@ class MatchFinder:
         If the class does not exist, the result is an empty dict, and the following query reports the error.
         """
         try:
-            found = yield from look_up_class(self._name)
+            found = yield from look_up_class(self._name, node_first=True)
         except UnexpectedStatusCodeException:
             return None
         return found.definition if found.may_exist else {}

@@ -26,6 +26,7 @@ from weaviate.data.tenant_list import TenantPager
 from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
+    WeaviateBaseError,
     WeaviateGraphQLError,
 )
 from weaviate.search.filters import filter_message, uuid_filter
@@ -116,6 +117,8 @@ class ObjectReader:
         self._properties = None if properties is None else _property_names(properties)
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._has_only_uuids = False
+        self._has_page = False
+        self._doubts_columns = False
         self.tenant = tenant
         self._fallback = Fallback()
         self._batch_size = min(size, _MOST_OBJECTS)
@@ -156,8 +159,16 @@ class ObjectReader:
         if self.columns is None:
             self.columns = yield from self._read_columns()
             self.patience.saw_response()
-        yield from self.exact_filter()
-        return (yield from self._reconciled(partial(self._read, part, self.columns)))
+        elif self._doubts_columns and not (self._has_page or self._has_only_uuids):
+            self.columns = yield from self._read_columns()
+        try:
+            yield from self.exact_filter()
+            page = yield from self._reconciled(partial(self._read, part, self.columns))
+        except WeaviateBaseError:
+            self._doubts_columns = True  # a node that is still starting may have returned an old definition
+            raise
+        self._has_page = True
+        return page
 
     def exact_filter(self) -> Flow[ExactFilter | None]:
         """Return the filter that compares whole texts. None without `exact`, or if the filter compares no text."""
@@ -166,7 +177,7 @@ class ObjectReader:
 
             classes = {} if self._definition is None else {self.name: self._definition}
             for name in sorted({owner_of(each, self.name) for each in compared_clauses(self._where)} - classes.keys()):
-                classes[name] = yield from read_class(name)
+                classes[name] = yield from read_class(name, node_first=True)
             exact = ExactFilter(self._where, self.name, classes)
             if exact.texts:
                 self._exact = exact
@@ -203,14 +214,14 @@ class ObjectReader:
         return page._replace(objects=with_tenant(objects, self.tenant, self._connection))
 
     def count(self) -> Flow[int | None]:
-        """Return the number of matching objects, or None if the server can't count them."""
+        """Return the number of matching objects, for a progress bar, or None if the count fails."""
         from weaviate._query.stages import QueryApi  # without a filter, reading needs no graphql-core
 
         if self._is_exact and self._where is not None:
             return None  # the server can count only the candidates
         try:
             return (yield from QueryApi(self._connection).count(self.name, self.tenant, self._where))
-        except WeaviateGraphQLError:
+        except WeaviateBaseError:
             return None
 
     @cached_property
@@ -235,7 +246,14 @@ class ObjectReader:
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Fetch the class definition and return the columns to read. Raises `ValueError` for unknown names."""
-        definition = self._definition = yield from read_class(self.name)
+        definition = yield from read_class(self.name, node_first=True)
+        try:
+            return self._columns_of(definition)
+        except ValueError:  # the name may be so new that only the leader has it
+            return self._columns_of((yield from read_class(self.name)))
+
+    def _columns_of(self, definition: JsonObject) -> ArrowColumns:
+        self._definition = definition
         self._stored_name = definition["class"]  # objects have the real class name, even if `name` is an alias
         properties = properties_by_name(definition)
         vectors = list(vectors_by_name(definition))

@@ -84,7 +84,7 @@ class Reconciliation:
 
         Returns the classes for which a replica did not respond.
         """
-        found = yield from look_up_class(name)
+        found = yield from look_up_class(name, node_first=True)
         if found.definition is None and found.may_exist:
             self._warn(name, f"comparing the replicas of {name} needs the permission read_collections")
             return []

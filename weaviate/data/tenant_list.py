@@ -62,7 +62,7 @@ class TenantPager(Pager):
             except UnexpectedStatusCodeException as error:
                 if error.status_code != 403 or self.tenant is None:
                     raise
-                self._definition = yield from visible_class(self.class_name)
+                self._definition = yield from visible_class(self.class_name, node_first=True)
                 refusal = self._refusal = error
         limit = min(self.limit, most or self.limit)
         try:

@@ -1,8 +1,13 @@
 """Finds out which objects of an import or an update exist.
 
-A wrong "does not exist" leads to a wrong write, so that answer needs evidence. A query asks one replica, which may have
-missed writes. The dry run of a batch delete asks as many replicas as the consistency level requires, and so does a HEAD
-request for one object. A node that is starting rejects queries and dry runs, but answers HEAD with 404:
+A wrong "does not exist" overwrites an object, and a wrong "exists" skips a row. So both answers need evidence from as
+many replicas as the consistency level requires, because one replica may have missed writes or deletions:
+
+* An object exists if a query finds it, and reports that these replicas have the same version.
+* An object does not exist if the dry run of a batch delete finds it on none of these replicas.
+* If the replicas differ, a HEAD request makes the server decide.
+
+A node that is starting rejects queries and dry runs, but answers HEAD with 404:
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L237-L248
 """
 
@@ -15,10 +20,10 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import replication_factor
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
-from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.error_texts import EXISTS, has_no_replicas, is_tenant_missing
 from weaviate._server.objects import get_object
 from weaviate._server.patience import Patience, may_pass
-from weaviate._server.replicas import ComparisonRefusedError, check_level, check_version
+from weaviate._server.replicas import ComparisonRefusedError, ReplicasUnknownError, check_level, check_version
 from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
@@ -103,8 +108,10 @@ class UuidLookUp:
 
     def read(self, destination: Destination, uuid: str) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
-        name = destination.class_name
-        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=destination.tenant)
+        return self._read(destination.class_name, destination.tenant, uuid)
+
+    def _read(self, name: str, tenant: str | None, uuid: str) -> Flow[JsonObject | None]:
+        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=tenant)
         return self._patience.retry_flow(lambda: when_loaded(name, get()), name)
 
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
@@ -118,9 +125,8 @@ class UuidLookUp:
             if self._may_read:
                 found = yield from self._existing(name, tenant, [uuid], asks_replicas=False)
                 if found:
-                    # Confirm at the consistency level, because one replica may have missed a delete.
-                    confirmed = yield from self._one_by_one(name, tenant, [uuid])
-                    return bool(confirmed)
+                    # One replica may have missed a delete, and a mock may answer every request with status 200.
+                    return bool((yield from self._read(name, tenant, uuid)))
         except WeaviateBaseError as error:
             if getattr(error, "status_code", None) == 403:
                 self._may_read = False
@@ -136,13 +142,14 @@ class UuidLookUp:
     def _existing(self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool) -> Flow[set[str]]:
         """Return the uuids that exist. Uses a query, and falls back to HEAD requests.
 
-        With `asks_replicas`, the uuids that the query did not find are checked again at the consistency level.
+        With `asks_replicas`, the answer holds at the consistency level. Otherwise it may come from one replica.
         """
         apis = self._connection.apis
         found = None
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
-                found = yield from self._patience.retry_flow(partial(self._queries.among, name, tenant, uuids), name)
+                query = partial(self._agreed if asks_replicas else self._queries.among, name, tenant, uuids)
+                found = yield from self._patience.retry_flow(query, name)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
@@ -154,12 +161,33 @@ class UuidLookUp:
             some = rest[start : start + _UUIDS_PER_DRY_RUN]
             on_replicas = yield from self._on_replicas(name, tenant, some)
             if on_replicas is None:
-                on_replicas = yield from self._one_by_one(name, tenant, some)
-            found |= on_replicas
+                found |= yield from self._one_by_one(name, tenant, some)
+            elif on_replicas:
+                found |= yield from self._patience.retry_flow(partial(self._decide, name, tenant, on_replicas), name)
         return found
 
+    def _decide(self, name: str, tenant: str | None, uuids: set[str]) -> Flow[set[str]]:
+        """Return the uuids that exist, of objects about which the replicas differ."""
+        try:
+            return (yield from self._by_heads(name, tenant, sorted(uuids)))
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 500:
+                raise
+            # The response to HEAD has no text. Its usual cause is a replica that has just stopped.
+            raise ReplicasUnknownError(f"too few replicas of {name} answer: {error}", may_pass=True) from None
+
+    def _agreed(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        """Return the uuids that a query finds, except those of objects that differ between the replicas."""
+        try:
+            found = yield from self._queries.consistency_of(name, tenant, uuids, self._level or "QUORUM")
+        except WeaviateGraphQLError as error:
+            if not has_no_replicas(str(error)):  # without its definition, any class may have replicas
+                raise
+            return (yield from self._queries.among(name, tenant, uuids))
+        return {uuid for uuid, is_consistent in found.items() if is_consistent is not False}
+
     def _on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
-        """Return the uuids that exist at the consistency level, or None if a dry run can't find that out."""
+        """Return the uuids that any replica has, of those that the level asks. None if a dry run can't tell."""
         try:
             with suppress(WeaviateGraphQLError, UnexpectedStatusCodeException):
                 if self._may_compare:
@@ -210,11 +238,11 @@ class UuidLookUp:
         """Send a HEAD request for each uuid, and return the responses for the objects that were not found, by uuid."""
         flows = [self._head(name, tenant, uuid) for uuid in uuids]
         responses = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
-        return {uuid: each for uuid, each in zip(uuids, responses, strict=True) if each.status_code != 204}
+        return {uuid: each for uuid, each in zip(uuids, responses, strict=True) if each.status_code not in EXISTS}
 
     def _head(self, name: str, tenant: str | None, uuid: str) -> Flow[Response]:
         response = yield operations.objects_class_head.build(name, uuid, consistency_level=self._level, tenant=tenant)
-        return expect(response, f"Look for object {uuid}", 204, 404, 422)
+        return expect(response, f"Look for object {uuid}", *EXISTS, 404, 422)
 
     @cached_property
     def _queries(self) -> QueryApi:

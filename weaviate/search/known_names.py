@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
 from weaviate._core.definitions import referred_classes
-from weaviate._server.catalog import Catalog, find_class, read_classes, read_meta
+from weaviate._server.catalog import Catalog, find_class_for_query, read_classes, read_meta
 from weaviate.gql.validation import ServerClasses, document_shape, is_about_addition
 from weaviate.search.graphql_errors import is_unknown_class, name_errors
 
@@ -73,7 +73,7 @@ def _fetch_classes(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
     """Fetch the definitions of these classes, and return them by name. Classes that don't exist are left out."""
     found: dict[str, JsonObject] = {}
     for name in names:
-        definition = yield from find_class(name)
+        definition = yield from find_class_for_query(name)
         if definition and "class" in definition:
             found[name] = definition
     return found

@@ -135,7 +135,7 @@ class ModuleCalls:
         references = {item["referenceProperty"]: item for item in self._selected.get("refProperties", ())}
         others = [name for name in names if name not in plain and name not in references]
         if others:
-            definition = yield from read_class(self._scope["collection"], suggest=False)
+            definition = yield from read_class(self._scope["collection"], suggest=False, node_first=True)
             for name, targets in reference_targets(definition).items():
                 only_uuids = {"targetCollection": targets[0], "properties": {}, "metadata": {"uuid": True}}
                 references.setdefault(name, {"referenceProperty": name, **only_uuids})

@@ -1,5 +1,7 @@
 """The settings of a batch, and the size of its requests."""
 
+import threading
+
 import pytest
 
 from tests.unit.batch.fault_server import FaultServer, batch_on
@@ -180,6 +182,30 @@ def test_a_busy_node_gets_smaller_requests():
     idle = settled_size(server, Clock(), lambda count: 1e-3 + count / 10_000)
 
     assert busy < idle == MAX_DYNAMIC_SIZE
+
+
+def test_a_batch_does_not_wait_for_the_statistics_of_a_frozen_node():
+    clock, server, is_flushed = Clock(), FaultServer(), threading.Event()
+    send, is_asked, is_answered = server.send, threading.Event(), threading.Event()
+
+    def send_slowly(request, deadline):
+        if request.target.startswith("/v1/nodes"):
+            is_asked.set()
+            is_flushed.wait(60)
+            is_answered.set()
+        return send(request, deadline)
+
+    server.send = send_slowly
+    batch = batch_on(server, clock=clock)
+    batch.add_data_object({}, "Article")
+    clock.sleep(60)
+
+    batch.flush()
+    has_waited = is_answered.is_set()
+    is_flushed.set()
+
+    assert is_asked.wait(60)
+    assert not has_waited
 
 
 @pytest.mark.parametrize("nodes", [[{}], None, [{"batchStats": {"queueLength": "many"}}]])

@@ -33,6 +33,7 @@ FAULTS = {
     "starting": "the node has not loaded its classes and aliases, until it gets some request for the sixth time",
     "stale": "the node has missed two writes: it lacks the first object, and has a draft of the second",
     "down": "one of the other two nodes is down",
+    "election": "the leader has stopped, so the first three requests that need it fail",
 }
 RATE_LIMIT = "connection to Cohere failed with status: 429 error: too many requests"
 
@@ -80,6 +81,13 @@ class Asked:
 
     def is_one_of(self, kinds):
         return re.fullmatch(kinds, self.kind) is not None
+
+    @property
+    def needs_leader(self):
+        """True for some of the requests that a node can't answer alone: those that jobs send."""
+        if self.is_one_of("GET /(schema|aliases).*"):
+            return self.is_from_leader
+        return self.is_one_of("BatchObjects|(POST|DELETE) /batch/objects|PATCH .*")
 
     @property
     def is_write(self):
@@ -146,7 +154,8 @@ class Node(LocalTransport):
     @property
     def _is_starting(self):
         """Only a call that waits sees the end, however many other requests it makes."""
-        return "starting" in self._conditions and max(Counter((a.kind, a.path) for a in self.asked).values()) < 6
+        repeats = Counter((each.kind, each.path, each.is_from_leader) for each in self.asked)
+        return "starting" in self._conditions and max(repeats.values()) < 6
 
     def _outage(self, asked):
         if "restart" in self._conditions and 0 <= len(self.asked) - self._restarts_at < 20:
@@ -156,6 +165,8 @@ class Node(LocalTransport):
         if "503" in self._conditions and asked.kind != READY and (asked.kind, asked.is_write) not in self._refused:
             self._refused.add((asked.kind, asked.is_write))
             return answer(503)
+        if "election" in self._conditions and asked.needs_leader and sum(a.needs_leader for a in self.asked) <= 3:
+            return without_leader(asked)
         # A dry run leaves out a node that is down. Other requests at ALL fail until the cluster has noticed it.
         if "down" in self._conditions and asked.level == "ALL" and not asked.body.get("dryRun"):
             return error(asked, 500, 'cannot achieve consistency level "ALL"')
@@ -267,6 +278,20 @@ def item_errors(asked, message):
         return Response(200, {"content-type": "application/proto"}, reply)
     result = {"errors": {"error": [{"message": message}]}, "status": "FAILED"}
     return answer(200, [item | {"result": result} for item in items])
+
+
+NO_LEADER = "failed to execute query: rpc error: code = Canceled desc = grpc: the client connection is closing"
+
+
+def without_leader(asked):
+    """Return the response to a request that was waiting for the old leader when the cluster chose a new one."""
+    if asked.kind == "BatchObjects":
+        return item_errors(asked, NO_LEADER)
+    if asked.kind == "DELETE /batch/objects":
+        return error(asked, 422, f"validate: failed to get class: {CLASS}: {NO_LEADER}")
+    if asked.is_one_of("PATCH .*"):
+        return error(asked, 422, f"msg:{NO_LEADER} code:400 err:invalid object: {NO_LEADER}")
+    return error(asked, 500, NO_LEADER)
 
 
 # Keys

@@ -74,6 +74,25 @@ def server():
     return server
 
 
+SHARDED_READS = {
+    "sort": lambda client: QUERIES["ascending"](client.query).do(),
+    "page": lambda client: QUERIES["filtered page"](client.query).with_limit(1).do(),
+    "progress": lambda client: client.batch.update_objects("Offer", {"n": 1}, all_objects=True, progress=True),
+}
+
+
+@pytest.mark.parametrize("call", SHARDED_READS)
+def test_no_look_up_sends_the_count_that_asks_every_replica(call):
+    server = Server()
+    create(server.client(), shardingConfig={"desiredCount": 3})
+
+    SHARDED_READS[call](server.client(query_api="graphql"))
+
+    queries = [body["query"] for body in server.bodies() if body and "query" in body]
+    assert "{Aggregate{Offer(limit:1){meta{count}}}}" in [query.replace(" ", "") for query in queries]
+    assert not any("Offer{meta" in query for query in queries)
+
+
 def numbers(answer):
     return [row["n"] for row in answer["data"]["Get"]["Offer"]]
 

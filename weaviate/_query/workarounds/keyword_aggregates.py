@@ -44,7 +44,7 @@ class KeywordAggregate(Workaround):
             raise QueryValueError(
                 f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
             )
-        definition, may_exist = yield from look_up_class(request.class_name)
+        definition, may_exist = yield from look_up_class(request.class_name, node_first=True)
         if not definition:
             reason = "it does not exist, or you may not read it" if may_exist else "it does not exist"
             raise QueryValueError(f"bm25 needs the definition of {request.class_name}: {reason}")
