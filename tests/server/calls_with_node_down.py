@@ -1,12 +1,32 @@
-"""The last part of `ledger_on_cluster`: with one node of three down, each call works at QUORUM.
+"""Make each call on three nodes of which one is down.
 
-These are the calls that weaviate-client 4 can make then, by its names. Each has a class of its own, so that none
-repairs a replica for another. Jobs go to a node that has missed all objects of their class.
+    python -m tests.server.calls_with_node_down VERSION [SCENARIO...]
+
+All calls start in the first second after a follower or the leader was killed or frozen, before the cluster has noticed
+it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
+twice the time of the second, plus a second. Every job must finish, and reads of one replica must not wait at all.
+
+`failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
+the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
+none repairs a replica for another. Jobs go to a node that has missed all objects of their class.
 """
 
+import argparse
+import logging
+import signal
+import sys
+import tempfile
+import threading
 import time
+import warnings
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from typing import NamedTuple
 from uuid import UUID
 
+import weaviate
+from tests.server.three_nodes import NODES, ThreeNodes
 from weaviate.exceptions import WeaviateBaseError
 
 LEVEL = {"consistency_level": "QUORUM"}
@@ -141,20 +161,27 @@ def failed_calls(deployment, *, kills):
     return {call: problem for call, problem in problems.items() if problem}
 
 
-def _fill_classes(deployment):
+def _definition(name):
     kinds = {"number": "int", "word": "text", "cites": "Source"}
     properties = [{"name": name, "dataType": [kind]} for name, kind in kinds.items()]
-    settings = {"vectorizer": "none", "properties": properties, "replicationConfig": {"factor": 3}}
-    deployment.create_classes([{"class": name, **settings} for name in CLASSES.values()])
+    return {"class": name, "vectorizer": "none", "properties": properties, "replicationConfig": {"factor": 3}}
+
+
+def _add_objects(client, names):
     cites = [{"beacon": f"weaviate://localhost/Source/{SOURCE}"}]
+    with client.batch as batch:
+        for name in names:
+            for number in NUMBERS:
+                values = {"number": number, "word": "tide", "cites": cites}
+                batch.add_data_object(values, name, UUIDS[number], [1, number])
+
+
+def _fill_classes(deployment):
+    deployment.create_classes([_definition(name) for name in CLASSES.values()])
 
     def fill(calls):
-        with deployment.client(CURRENT) as client, client.batch as batch:
-            for name in (CLASSES[call] for call in calls):
-                for number in NUMBERS:
-                    batch.add_data_object(
-                        {"number": number, "word": "tide", "cites": cites}, name, UUIDS[number], [1, number]
-                    )
+        with deployment.client(CURRENT) as client:
+            _add_objects(client, [CLASSES[call] for call in calls])
 
     fill(CALLS)
     deployment.cluster.stop(STALE)
@@ -188,3 +215,172 @@ def _stored(cluster, name):
                 properties = response.raise_for_status().json()["properties"]
                 stored[number] = properties["word"], len(properties.get("cites") or ())
     return stored
+
+
+# The first second after the loss of a node
+
+SCENARIOS = ("killed-follower", "frozen-follower", "killed-leader", "frozen-leader")
+SHARDED = "Sharded"
+"""A class with three shards, for all `READS`."""
+
+TIDE = {"path": ["word"], "operator": "Equal", "valueText": "tide"}
+
+
+def by_number(order):
+    return {"path": ["number"], "order": order}
+
+
+def negated_count(client, name):
+    return data_of(client.query.aggregate(name).with_meta_count().with_where(up_to(1) | {"operator": "NotEqual"}))
+
+
+READS = {
+    "ascending sort": lambda c, name: data_of(get(c, name).with_sort(by_number("asc"))),
+    "short last page": lambda c, name: data_of(get(c, name).with_sort(by_number("desc")).with_limit(4).with_offset(4)),
+    "filter with an offset": lambda c, name: data_of(get(c, name).with_where(TIDE).with_offset(2)),
+    "filter without a match": lambda c, name: data_of(get(c, name).with_where(up_to(0))),
+    "negated count": negated_count,
+    "iterate": lambda c, name: [*c.data_object.iterate(name, include=["vector"])],
+    "iterate with a filter": lambda c, name: [*c.data_object.iterate(name, where=up_to(5))],
+    "iterate some properties": lambda c, name: [*c.data_object.iterate(name, properties=["word"])],
+    "export": lambda c, name: c.data_object.export(name, progress=False).to_dicts(),
+    "exact export": lambda c, name: c.data_object.export(name, where=TIDE, exact=True, progress=False).to_dicts(),
+}
+"""The calls that need only the node that they talk to."""
+
+JOBS_WITH_PROGRESS = {
+    "export with progress": lambda c, name, progress: c.data_object.export(name, progress=progress).to_dicts(),
+    "update of all objects": lambda c, name, progress: c.batch.update_objects(
+        name, {"word": "gull"}, all_objects=True, progress=progress
+    ),
+}
+MORE_JOBS = {"exact delete": lambda c, name: c.batch.delete_objects(name, TIDE, exact=True, all=True)}
+OWN_CLASSES = {call: f"Call{number}" for number, call in enumerate(CALLS | JOBS | MORE_JOBS | JOBS_WITH_PROGRESS)}
+
+
+class Timing(NamedTuple):
+    start: float
+    seconds: float
+    error: WeaviateBaseError | None
+
+    def __str__(self):
+        return f"{self.seconds:5.1f} s{'!' if self.error else ' '}"
+
+
+def _timed_calls(*, repairs):
+    """Return a function for each call, which takes a client and the name of a class."""
+    checked = {call: make for call, (make, _) in (CALLS | JOBS).items()}
+    del checked["aggregate.over_all"]  # this plain request asks all replicas, and waits a minute
+    with_progress = {call: partial(make, progress=repairs) for call, make in JOBS_WITH_PROGRESS.items()}
+    return READS | with_progress | checked | MORE_JOBS
+
+
+def _timed(make, client, name, may_start):
+    may_start.wait()
+    start = time.monotonic()
+    try:
+        make(client, name)
+    except WeaviateBaseError as error:
+        return Timing(start, time.monotonic() - start, error)
+    return Timing(start, time.monotonic() - start, None)
+
+
+def _time_calls(url, fault):
+    """Start all calls within the context manager `fault`. Return the timings of each, with and without repairs.
+
+    Both versions of a call use the same class, because the order in which a node asks replicas depends on the class.
+    """
+    with ExitStack() as stack:
+        waiting = {}
+        for repairs in (True, False):
+            for call, make in _timed_calls(repairs=repairs).items():
+                client = stack.enter_context(weaviate.Client(url, additional_config=weaviate.Config(repairs=repairs)))
+                client.batch.configure(callback=None, raise_on_error=True, **LEVEL)
+                waiting.setdefault(call, []).append(partial(_timed, make, client, OWN_CLASSES.get(call, SHARDED)))
+        pool = stack.enter_context(ThreadPoolExecutor(2 * len(waiting)))
+        may_start = threading.Event()
+        stack.callback(may_start.set)  # if the fault fails, no thread waits forever
+        running = {call: [pool.submit(each, may_start) for each in pair] for call, pair in waiting.items()}
+        with fault:
+            lost_at = time.monotonic()
+            may_start.set()
+            timings = {call: [each.result() for each in pair] for call, pair in running.items()}
+    last_start = max(each.start for pair in timings.values() for each in pair)
+    print(f"  {2 * len(timings)} calls started within {last_start - lost_at:.1f} s")
+    return timings
+
+
+@contextmanager
+def _lost(cluster, node, *, is_frozen):
+    if is_frozen:
+        cluster.processes[node].send_signal(signal.SIGSTOP)
+    else:
+        cluster.kill(node)
+    yield
+    if is_frozen:
+        cluster.processes[node].send_signal(signal.SIGCONT)
+    else:
+        cluster.start(node)
+
+
+def _reset_objects(cluster):
+    cluster.wait_until_healthy()
+    cluster.wait_for_leader(NODES)
+    with weaviate.Client(cluster.urls[0]) as client:
+        client.batch.configure(callback=None, raise_on_error=True, consistency_level="ALL")
+        _add_objects(client, [SHARDED, *OWN_CLASSES.values()])
+        for name in OWN_CLASSES.values():
+            client.batch.delete_objects(name, up_to(7) | {"operator": "Equal"})
+
+
+def _slow_or_failed(call, default, plain):
+    """Return what is wrong with the timings of a call, or "". A single call may fail if it needs the lost node."""
+    if default.error and call not in CALLS:
+        return repr(default.error)
+    if default.seconds > 2 * plain.seconds + 1:
+        return "much slower than with repairs=False"
+    return "waits for the lost node" if call in READS and default.seconds > SLOW else ""
+
+
+def check_scenario(cluster, scenario):
+    """Print the times of all calls in a scenario, and return the number of calls that are slow or fail."""
+    print(f"{scenario}: seconds by default and with repairs=False, and ! for an error", flush=True)
+    _reset_objects(cluster)
+    with cluster.http() as http:
+        statistics = http.get(f"{cluster.urls[0]}/v1/cluster/statistics").json()["statistics"]
+    leader = int(statistics[0]["leaderId"].removeprefix("weaviate-"))
+    asked, follower = (node for node in NODES if node != leader)
+    fault = _lost(cluster, leader if "leader" in scenario else follower, is_frozen="frozen" in scenario)
+    timings = _time_calls(cluster.urls[asked], fault)
+    problems = {call: _slow_or_failed(call, *pair) for call, pair in timings.items()}
+    for call, (default, plain) in timings.items():
+        print(f"  {call:30} {default} {plain} {problems[call]}", flush=True)
+    return sum(map(bool, problems.values()))
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version")
+    parser.add_argument("scenarios", nargs="*", help=f"some of {', '.join(SCENARIOS)}. The default is all")
+    arguments = parser.parse_args()
+    if unknown := set(arguments.scenarios) - set(SCENARIOS):
+        parser.error(f"unknown scenario {unknown.pop()}")
+    warnings.simplefilter("ignore")
+    logging.disable()
+    with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder) as cluster:
+        with weaviate.Client(cluster.urls[0]) as client:
+            client.schema.create_class({"class": "Source", "replicationConfig": {"factor": 3}})
+            client.data_object.create({}, "Source", SOURCE, consistency_level="ALL")
+            client.schema.create_class(_definition(SHARDED) | {"shardingConfig": {"desiredCount": 3}})
+            for name in OWN_CLASSES.values():
+                client.schema.create_class(_definition(name) | {"shardingConfig": {"desiredCount": 1}})
+            _reset_objects(cluster)
+            for call, make in _timed_calls(repairs=True).items():  # loads the client's modules before any is timed
+                make(client, OWN_CLASSES.get(call, SHARDED))
+        problems = sum(check_scenario(cluster, scenario) for scenario in arguments.scenarios or SCENARIOS)
+    print(f"{problems} calls are slow or fail")
+    sys.exit(bool(problems))
+
+
+if __name__ == "__main__":
+    main()
