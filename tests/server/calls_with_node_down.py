@@ -221,7 +221,7 @@ def _stored(cluster, name):
 
 SCENARIOS = ("killed-follower", "frozen-follower", "killed-leader", "frozen-leader")
 SHARDED = "Sharded"
-"""A class with three shards, for all `READS`."""
+"""A class with three shards, for all calls that only read."""
 
 TIDE = {"path": ["word"], "operator": "Equal", "valueText": "tide"}
 
@@ -255,7 +255,8 @@ JOBS_WITH_PROGRESS = {
     ),
 }
 MORE_JOBS = {"exact delete": lambda c, name: c.batch.delete_objects(name, TIDE, exact=True, all=True)}
-OWN_CLASSES = {call: f"Call{number}" for number, call in enumerate(CALLS | JOBS | MORE_JOBS | JOBS_WITH_PROGRESS)}
+WRITES = [call for call, (_, expected) in (CALLS | JOBS).items() if isinstance(expected, dict)]
+OWN_CLASSES = {call: f"Call{number}" for number, call in enumerate([*WRITES, *MORE_JOBS, "update of all objects"])}
 
 
 class Timing(NamedTuple):
@@ -323,6 +324,12 @@ def _lost(cluster, node, *, is_frozen):
         cluster.start(node)
 
 
+def _leader(cluster):
+    with cluster.http() as http:
+        statistics = http.get(f"{cluster.urls[0]}/v1/cluster/statistics").json()["statistics"]
+    return int(statistics[0]["leaderId"].removeprefix("weaviate-"))
+
+
 def _reset_objects(cluster):
     cluster.wait_until_healthy()
     cluster.wait_for_leader(NODES)
@@ -346,9 +353,7 @@ def check_scenario(cluster, scenario):
     """Print the times of all calls in a scenario, and return the number of calls that are slow or fail."""
     print(f"{scenario}: seconds by default and with repairs=False, and ! for an error", flush=True)
     _reset_objects(cluster)
-    with cluster.http() as http:
-        statistics = http.get(f"{cluster.urls[0]}/v1/cluster/statistics").json()["statistics"]
-    leader = int(statistics[0]["leaderId"].removeprefix("weaviate-"))
+    leader = _leader(cluster)
     asked, follower = (node for node in NODES if node != leader)
     fault = _lost(cluster, leader if "leader" in scenario else follower, is_frozen="frozen" in scenario)
     timings = _time_calls(cluster.urls[asked], fault)
@@ -368,7 +373,7 @@ def main():
     warnings.simplefilter("ignore")
     logging.disable()
     with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder) as cluster:
-        with weaviate.Client(cluster.urls[0]) as client:
+        with weaviate.Client(cluster.urls[_leader(cluster)]) as client:  # a follower may lag behind its own changes
             client.schema.create_class({"class": "Source", "replicationConfig": {"factor": 3}})
             client.data_object.create({}, "Source", SOURCE, consistency_level="ALL")
             client.schema.create_class(_definition(SHARDED) | {"shardingConfig": {"desiredCount": 3}})
