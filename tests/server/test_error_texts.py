@@ -109,6 +109,20 @@ def test_errors_of_single_items_say_nothing_about_the_others(server, weaviate_se
     assert [reason for reason in reasons if not error_texts.concerns_one_item(reason)] == []
 
 
+@pytest.mark.since("1.39")
+def test_a_vector_of_the_wrong_size_in_a_flat_index_concerns_one_object(weaviate_server):
+    with api(weaviate_server) as http:
+        name = create_class(http, vectorIndexType="flat")
+        http.post("/objects", json={"class": name, "vector": [1, 2]}).raise_for_status()
+        objects = [{"class": name, "id": OTHER, "vector": [1, 2, 3]}, {"class": name, "id": ID, "vector": [3, 4]}]
+        wrong, right = map(item_error, http.post("/batch/objects", json={"objects": objects}).json())
+        stored = http.head(f"/objects/{name}/{ID}")
+        http.delete(f"/schema/{name}")
+
+    assert error_texts.concerns_one_item(wrong)
+    assert (right, stored.status_code) == (None, 204)
+
+
 @pytest.mark.since("1.30")
 def test_a_batch_delete_in_a_missing_class(weaviate_server):
     match = {"class": "Missing", "where": {"path": ["id"], "operator": "Equal", "valueText": ID}}

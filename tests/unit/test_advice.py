@@ -41,6 +41,7 @@ OF_THE_SERVER = {
     "delete_data",
     "grpc_web_enabled",
     "read_collections",
+    "read_data",
 }
 """Each is in the source of Weaviate 1.40.0. Look there before you add one."""
 

@@ -190,7 +190,8 @@ _OF_ONE_ITEM = (
     rf"|multi-tenancy|{TENANT_NOT_ACTIVE}|object with id|^(source|target)\b|^reference property is not"
     # vectors
     r"|vector with length|vector lengths|vector dimensions|insert to (multi )?vector index|named vector"
-    r"|does not have configuration for vector|multiple vectors"
+    r"|does not have (configuration for vector|single vector index)|no vector named|multiple vectors"
+    r"|vector of the wrong size"
     # vectorizers
     r"|vectoriz|^update (reference )?vector|(?i:api[ _-]?key)|rate limit"
 )
