@@ -14,7 +14,22 @@ from weaviate._core.error_causes import LACK_OF_RESOURCES, TENANT_NOT_ACTIVE, TE
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate.types import JsonObject
+
+_UNNAMED_WRITE = r"does not have single vector index|so a vector needs one of their names"
+_UNKNOWN_IN_WRITE = (
+    r"does not have configuration for vector|but received named vectors|has no vector named '.*' to store"
+)
+_NO_TARGET = r"specify target vector|but no target vectors were provided|has several vectors"
+_UNKNOWN_TARGET = (
+    r"does not have named vector|has no vector named|(no vector index|config not found) for target vector"
+    r"|index for target vector .* not found"
+)
+
 _ADVICE = (
+    (_UNNAMED_WRITE, 'Say which vector it is, as in vector={"name": ...}. A function returns such a dict'),
+    (_UNKNOWN_IN_WRITE, 'In vector={"name": ...}, use the names that the class has'),
+    (f"{_NO_TARGET}|{_UNKNOWN_TARGET}", 'Name a vector of the class in the search, as in target="name"'),
     (
         LACK_OF_RESOURCES,
         (
@@ -109,6 +124,21 @@ def with_advice(message: str) -> str:
         if found := re.search(pattern, message):
             return f"{message}{'' if message.endswith(('.', '?')) else '.'} {found.expand(advice)}"
     return message
+
+
+def is_about_vector_names(message: str) -> bool:
+    """Return True if an error says that a write or a search lacks the name of a vector, or has an unknown one."""
+    return re.search(f"{_UNNAMED_WRITE}|{_UNKNOWN_IN_WRITE}|{_NO_TARGET}|{_UNKNOWN_TARGET}", message) is not None
+
+
+def describe_vectors(definition: JsonObject | None) -> str:
+    """Return a sentence that lists the named vectors of a class, or "" if the class is unknown."""
+    if not definition:
+        return ""
+    names = ", ".join(map(repr, sorted(definition.get("vectorConfig") or ())))
+    if not names:
+        return f"{definition['class']} has no named vectors, so give no name."
+    return f"The named vectors of {definition['class']} are {names}."
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:

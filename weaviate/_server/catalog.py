@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
-from weaviate._core.hints import did_you_mean
+from weaviate._core.hints import describe_vectors, did_you_mean
 from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_node
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
@@ -152,6 +152,14 @@ def find_class_for_query(name: str) -> Flow[JsonObject | None]:
 def visible_class(name: str, *, node_first: bool = False) -> Flow[JsonObject | None]:
     """Return the definition of a class, or None if the class is missing or the client may not read it."""
     return (yield from look_up_class(name, node_first=node_first)).definition
+
+
+def read_vector_names(name: str) -> Flow[str]:
+    """Return a sentence that lists the named vectors of a class, for an error message, or "" if the look-up fails."""
+    try:
+        return describe_vectors((yield from visible_class(name)))
+    except WeaviateBaseError:
+        return ""
 
 
 def is_hidden(error: UnexpectedStatusCodeException) -> bool:

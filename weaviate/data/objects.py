@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, path_text, split_vectors
 from weaviate._core.definitions import UNNAMED, module_of, omit, vectors_by_name
+from weaviate._core.hints import is_about_vector_names
 from weaviate._core.objects import vectors_of
 from weaviate._server.aliases import class_to_ask
-from weaviate._server.catalog import fit_vectors, read_class
+from weaviate._server.catalog import fit_vectors, read_class, read_vector_names
 from weaviate._server.error_texts import RACES, is_name_taken, is_uuid_taken
 from weaviate._server.objects import get_object, is_stored, scoped
 from weaviate.connect import operations
@@ -232,7 +234,7 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     stored the object. So after a retry, the call succeeds if the stored object equals `body`.
     """
     body = yield from fit_vectors(body)
-    response = yield from _write(operations.objects_create.build(body=body, consistency_level=consistency_level))
+    response = yield from _write(operations.objects_create.build(body=body, consistency_level=consistency_level), body)
     if response.status_code >= 400 and "id" in body and is_uuid_taken(response.text, body["id"]):
         if response.attempts == 1 or not (yield from is_stored(body, consistency_level)):
             error = ObjectAlreadyExistsException(body["id"])  # its text is the uuid, as in v3
@@ -248,13 +250,16 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     return str(uuid)
 
 
-def _write(operation: Operation[Any]) -> Flow[Response]:
+def _write(operation: Operation[Any], body: JsonObject) -> Flow[Response]:
     """Send a write, and retry if another request created the class while auto-schema tried to create it.
 
-    The retry is safe, because this error occurs before anything is stored.
+    The retry is safe, because this error occurs before anything is stored. An error about the name of a vector gets a
+    note with the names that the class has.
     """
     for _ in range(RACES):
         response = yield operation
+        if response.status_code >= 400 and is_about_vector_names(response.text):
+            return replace(response, note=(yield from read_vector_names(body["class"])))
         if response.status_code < 400 or not is_name_taken(response.text):
             return response
     return (yield operation)
@@ -274,7 +279,7 @@ def update_object(
     class_name, uuid, tenant = body["class"], body["id"], body.get("tenant")
     if body["properties"] or "vector" in body or "vectors" in body or not references:
         response = yield from _write(
-            operations.objects_class_patch.build(class_name, uuid, body=body, consistency_level=consistency_level)
+            operations.objects_class_patch.build(class_name, uuid, body=body, consistency_level=consistency_level), body
         )
         _expect_object(response, "Update object", class_name, uuid, tenant, 204)
     for name, beacons in references.items():
@@ -295,7 +300,7 @@ def replace_object(body: JsonObject, consistency_level: str | None, data_object:
             body = yield from _with_own_vectors(body, consistency_level)
     body = yield from fit_vectors(body)
     response = yield from _write(
-        operations.objects_class_put.build(class_name, uuid, body=body, consistency_level=consistency_level)
+        operations.objects_class_put.build(class_name, uuid, body=body, consistency_level=consistency_level), body
     )
     _expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
     mark_stored(data_object, uuid, body.get("tenant"))

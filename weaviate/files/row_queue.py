@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import ABOUT, omit
+from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
 from weaviate._core.objects import links_of
 from weaviate.batch.items import encode_object, encode_reference
 from weaviate.batch.payloads import item_of
@@ -220,7 +221,7 @@ class RowQueue:
                 if failure:
                     self.accepted -= row.position not in sent
                     sent[row.position] = replace(failure, kind="object", payload=_with_references(row))
-        placed = self._with_source_positions(sent)
+        placed = list(map(self._with_vector_names, self._with_source_positions(sent)))
         self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
         if self._spool:
             self._spool.close()
@@ -238,6 +239,14 @@ class RowQueue:
             replace(item, index=numbers[position], line=self._lines[position] if self._lines else None)
             for position, item in sorted(failures.items())
         ]
+
+    def _with_vector_names(self, item: FailedItem) -> FailedItem:
+        """Return a failure with advice and the names of the class's vectors, if its reason is about these names."""
+        if not is_about_vector_names(item.reason):
+            return item
+        main = self._rows.main
+        names = describe_vectors(main.plan.definition if item.class_name == main.class_name else None)
+        return replace(item, reason=f"{with_advice(item.reason)}. {names}".rstrip(". "))
 
     def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
         """Return a failure for a stored row whose cross-references failed or were never sent, or else None.

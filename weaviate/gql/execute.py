@@ -8,11 +8,13 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
-from weaviate._server.catalog import Catalog
+from weaviate._core.hints import is_about_vector_names
+from weaviate._server.catalog import Catalog, read_vector_names
 from weaviate.connect import operations
 from weaviate.connect.flow import OneDeadline
 from weaviate.connect.operations import decode_object
 from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.transport import extend_message
 from weaviate.exceptions import (
     QueryValueError,
     UnexpectedStatusCodeException,
@@ -168,10 +170,22 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
             with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):
                 _refuse((yield from validation.errors(query.ast(), fresh=True)))
         error = WeaviateGraphQLError(cast("list[dict[str, Any]]", result["errors"]), result.get("data"))
+        if is_about_vector_names(str(error)):
+            for name in _class_names(query):
+                extend_message(error, (yield from read_vector_names(name)))
         if raise_errors or settings.raise_errors:
             raise error
         _LOG.warning("the server answered a query with errors: %s", printable(str(error)))
     return result
+
+
+def _class_names(query: QueryLike) -> list[str]:
+    """Return the classes that a query reads: the names of the fields inside `Get` and `Aggregate`."""
+    nodes: list[Any] = list(query.ast().definitions)
+    for _ in range(2):
+        parents = [node for node in nodes if getattr(node, "selection_set", None)]
+        nodes = [child for parent in parents for child in parent.selection_set.selections]
+    return list(dict.fromkeys(node.name.value for node in nodes if node.kind == "field"))
 
 
 def _refuse(mistakes: list[str]) -> None:

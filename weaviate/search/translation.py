@@ -342,6 +342,6 @@ def _vector(found: JsonObject, name: str | None) -> Any:
     if name is None and len(vectors) == 1:
         (name,) = vectors
     if name is None or name not in vectors:
-        fix = f"name one of {', '.join(vectors)} in targetVectors" if vectors else "it has none of that name"
+        fix = f"name one of {', '.join(vectors)} as target=" if vectors else "it has none of that name"
         raise QueryValueError(f"nearObject: vector {name or 'default'!r} not found in object {found['id']}: {fix}")
     return vectors[name]

@@ -111,9 +111,9 @@ def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float
     for name in named:
         if name not in indexes:
             raise Refusal(
-                f"class {collection.name} has no vector named '{name}'"
+                f"class {collection.name} has no vector named '{name}' to store"
                 if name
-                else f"class {collection.name} has named vectors: use vectors instead of vector"
+                else f"class {collection.name} has named vectors, so a vector needs one of their names"
             )
     return {name: collection.checked_vector(name, vector) for name, vector in given.items()}
 

@@ -102,7 +102,7 @@ def _depth(value: Any) -> int:
 def check_targets(collection: Collection, targets: Sequence[str]) -> None:
     """Raise `Refusal` if a search names no target vectors, although the class has several and no default vector."""
     if not targets and len(collection.searched_vectors) > 1:
-        raise Refusal(f"class '{collection.name}' has several vectors: set targetVectors to one or more of their names")
+        raise Refusal(f"class '{collection.name}' has several vectors, and the search names no target vector")
 
 
 def metric_of(collection: Collection, name: str) -> str:
