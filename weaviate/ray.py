@@ -143,7 +143,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
         # Workers must be able to import a typed class, so they get it only if they need it to check the rows.
         self._checked_class = class_name if has_required(class_name) else None
         self._uuid = check_type(uuid, str | None, "uuid")  # a function could return another uuid each time
-        self._vector: str | Mapping[str, str] | None = check_type(vector, str | Mapping | None, "vector")
+        self._vector = _check_vector_columns(vector)
         self._tenant = check_type(tenant, str | None, "tenant")
         self._columns = None if columns is None else list(columns)
         self._rename = dict(rename or {})
@@ -452,6 +452,18 @@ def _with_tensors(schema: Any) -> Any:
             tensor = pa.fixed_shape_tensor(field.type.value_type, [field.type.list_size])
             schema = schema.set(number, field.with_type(tensor))
     return schema
+
+
+def _check_vector_columns(vector: str | Mapping[str, str] | None) -> str | Mapping[str, str] | None:
+    """Return the argument `vector`, or raise `TypeError` unless it names columns. A dataset has no fixed row order."""
+    columns: list[object] = [*vector.values()] if isinstance(vector, Mapping) else [vector]
+    for column in columns:
+        if not isinstance(column, str | None):
+            raise TypeError(
+                f"vector must be the name of a column, or a dict of such names, {type(column).__name__} was given: "
+                "add the vectors to the dataset as a column"
+            )
+    return vector
 
 
 def _check_pickling(client: Client[Any]) -> Client[Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import re
 from array import array
+from base64 import b64encode
 from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
@@ -249,6 +250,17 @@ def with_each_vector(item: JsonObject, convert: Callable[[Any], Any]) -> JsonObj
     if named := item.get("vectors"):
         changed["vectors"] = {name: convert(vector) for name, vector in named.items()}
     return item | changed
+
+
+class Base64(str):
+    """A string that holds binary data as base64. An import gives a new property for such values the type `blob`."""
+
+    __slots__ = ()
+
+    @classmethod
+    def of(cls, content: bytes) -> Base64:
+        """Encode bytes."""
+        return cls(b64encode(content).decode())
 
 
 class ColumnVector:

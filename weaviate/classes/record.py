@@ -128,6 +128,8 @@ class Record(metaclass=RecordType):
             if property_ is None:
                 close = difflib.get_close_matches(name, type(self)._attributes, n=1)
                 hint = f", did you mean {close[0]!r}?" if close else ""
+                if name in {"vector", "vectors"}:
+                    hint = ": pass vectors to the write, as in batch.import_objects(objects, ..., vector=embeddings)"
                 raise TypeError(f"{type(self).__name__} has no property {name!r}{hint}")
             self._assign(property_, value)
 

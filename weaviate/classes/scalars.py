@@ -6,6 +6,7 @@ import datetime
 import math
 import uuid
 from base64 import b64decode, b64encode
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeVar, overload
 
 from weaviate._core.arguments import is_uuid, rfc3339
@@ -43,7 +44,7 @@ def _int(value: Any) -> int | None:
 
 
 def _number(value: Any) -> float | None:
-    is_number = isinstance(value, (int, float)) and not isinstance(value, bool) and math.isfinite(value)
+    is_number = isinstance(value, (int, float, Decimal)) and not isinstance(value, bool) and math.isfinite(value)
     return float(value) if is_number else None
 
 

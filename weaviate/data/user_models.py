@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import base64
 import datetime
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate._core.objects import Base64
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
@@ -120,8 +120,8 @@ def _plain(value: Any) -> Any:
     if isinstance(value, (list, tuple, set, frozenset)):
         return [_plain(item) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
-        return base64.b64encode(value).decode()
-    if isinstance(value, Decimal):  # a Decimal that would lose precision is kept, and raises later as in a dict
+        return Base64.of(value)
+    if isinstance(value, Decimal):  # a Decimal that would lose precision is kept, and is then treated as in a dict
         return float(value) if Decimal(str(float(value))) == value else value
     from pydantic_core import to_jsonable_python
 

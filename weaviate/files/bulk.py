@@ -69,6 +69,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
         ask(rows.settle(is_last=True))
         run.send_ready()
         _end_round(engine, run)
+        rows.check_vectors_used()
         run.raise_failures()
     except BaseException as error:
         if _is_input_error(error):
@@ -115,6 +116,7 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         await ask(rows.settle(is_last=True))
         run.send_ready()
         await _end_round_async(engine, run)
+        rows.check_vectors_used()
         run.raise_failures()
     except BaseException as error:
         if _is_input_error(error):
@@ -213,6 +215,7 @@ def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | No
         raise
     ask(rows.settle(is_last=True))
     yield from rows.take_ready()
+    rows.check_vectors_used()
 
 
 async def read_rows_async(
@@ -238,6 +241,7 @@ async def read_rows_async(
     await ask(rows.settle(is_last=True))
     for read in rows.take_ready():
         yield read
+    rows.check_vectors_used()
 
 
 def _reads_files(rows: RowImport) -> bool:

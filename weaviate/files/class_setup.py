@@ -17,17 +17,38 @@ from weaviate.connect import operations
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.column_names import ALL_NAMED
 from weaviate.files.import_report import Note
+from weaviate.files.row_reader import RowReader
 from weaviate.files.values import named_vectors
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.files.import_plan import ImportPlan
+    from weaviate.files.sources import Part
     from weaviate.types import JsonObject
 
 _NOT_ALLOWED_STATUSES = frozenset({403, 404, 405})
+
+
+def may_set_up(plan: ImportPlan) -> bool:
+    """Return True if `set_up` may have to create the class or a property."""
+    if plan.definition is None and (plan.classes or _vector_settings(plan)):
+        return True
+    return any(map(plan.needs_definition, plan.new_properties()))
+
+
+def are_all_invalid(plan: ImportPlan, parts: Iterable[Part]) -> bool:
+    """Return True if there are rows, and each of them fails before it is sent. Stops at the first valid row."""
+    reader = RowReader(plan)
+    has_rows = False
+    for part in parts:
+        for position in range(len(part.rows)):
+            if reader.may_be_valid(part, position):
+                return False
+            has_rows = True
+    return has_rows
 
 
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
@@ -69,7 +90,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
 def _inferred_class(plan: ImportPlan, properties: Sequence[JsonObject], vectors: JsonObject) -> Flow[JsonObject]:
     """Return the definition of a new class with these properties and vector settings."""
     inferred: JsonObject = {"class": plan.request.class_name, "properties": _unique(properties), **vectors}
-    if not vectors and UNNAMED in plan.vector_columns():
+    if not vectors and UNNAMED in plan.vector_columns() | plan.request.given_vectors.by_name:
         inferred |= yield from _vector_of_auto_schema()
     if plan.request.tenant:
         inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
@@ -105,6 +126,7 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
     if is_mapping(first.get(UNNAMED)):
         first |= first.pop(UNNAMED)
     first |= named_vectors(first.pop(ALL_NAMED, None))
+    first |= plan.request.given_vectors.first()
     named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
     # An export has the vector `default` twice: under its name, and as the unnamed vector.
     has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named

@@ -61,6 +61,8 @@ class ColumnSurvey:
         self.detection: CellSurvey | None = None
         """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
         self._has_strings = False
+        self.some_strings: set[str] = set()
+        """The distinct strings of a column whose type is inferred. They are collected only until there are two."""
         self.repeats: RepeatedKeys | None = None
         """Finds duplicate keys. Set for an `id` column that does not hold uuids, if its rows may already be stored."""
         self.test: Callable[[Any], bool] | None = None
@@ -94,6 +96,8 @@ class ColumnSurvey:
             self._start(next(filled, None))
         if self.values is not None:
             self.values.add(values)
+            if len(self.some_strings) < 2 and str in map(type, values):
+                self.some_strings.update(value for value in values if type(value) is str)
         if self.test and not all(value is None or self.test(value) for value in values):
             self.test = None
         if self.strings and (self.values is None or type(self.first) is int) and str in map(type, values):

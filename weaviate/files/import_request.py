@@ -13,7 +13,9 @@ from weaviate.files.column_names import (
     ColumnRoles,
     PropertyKey,
 )
+from weaviate.files.given_vectors import GivenVectors
 from weaviate.files.sources import ROW_ERRORS, FileOptions
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from weaviate.classes.row_names import RowNames
@@ -48,13 +50,17 @@ class ImportRequest:
     is_strict: bool = False
     """True with `validation="schema"`."""
 
+    given_vectors: GivenVectors = field(init=False)
+    """The lists and matrices in `vector`."""
+
     def __post_init__(self) -> None:
-        for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
-            if not (source is None or callable(source) or isinstance(source, (str, Mapping, PropertyKey))):
-                raise TypeError(
-                    f"{name} must be the name of a key or column, or a function that takes an object, "
-                    f"{type(source).__name__} was given: add each {name} to its row, or return it from a function"
-                )
+        uuid = cast("object", self.uuid)
+        if not (uuid is None or callable(uuid) or isinstance(uuid, (str, Mapping, PropertyKey))):
+            raise TypeError(
+                "uuid must be the name of a key or column, or a function that takes an object, "
+                f"{type(self.uuid).__name__} was given: add each uuid to its row, or return it from a function"
+            )
+        object.__setattr__(self, "given_vectors", GivenVectors(self.vector))
         if self.if_exists not in {"replace", "skip"}:
             raise ValueError(f'if_exists must be "replace" or "skip", {self.if_exists!r} was given')
 
@@ -119,11 +125,12 @@ class ImportRequest:
 
     def _vector_columns(self) -> Mapping[str, str] | None:
         """Return the columns that `vector` names, by vector name, or None for the default columns."""
-        if callable(self.vector):
-            return {}
-        if isinstance(self.vector, str):
-            return {"": self.vector}
-        return self.vector
+        vector: object = self.vector
+        if vector is None:
+            return None
+        if is_mapping(vector):
+            return {name: column for name, column in vector.items() if isinstance(column, str)}
+        return {"": vector} if isinstance(vector, str) else {}
 
 
 def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:

@@ -14,7 +14,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import section
-from weaviate._core.uuids import derived_uuid, is_blank, is_uuid, read_uuid
+from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, read_uuid
 from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.files.existing_rows import OlderUuids
     from weaviate.files.row_reader import Destination, ReadPart
+    from weaviate.types import JsonObject
 
 _SAMPLED_OBJECTS = 20
 _WHOLE_NUMBER = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
@@ -55,6 +56,10 @@ class KeySpellings:
         self.other_names: list[str] = []
         self.sample: list[tuple[str, Any]] = []
         self.strays: list[tuple[str, Any]] = []
+        self.contents: dict[str, JsonObject] = {}
+        """For `uuid="content"`, the properties of a few stored objects, by uuid. Only read if the class has numbers."""
+        self.tries_unseen = True
+        """False if only the spellings of the sampled objects are worth a look-up."""
 
     def learn(self, connection: BaseConnection) -> Flow[None]:
         """Read a sample of the stored objects, and the aliases of the class.
@@ -62,7 +67,7 @@ class KeySpellings:
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
-            if self._column:
+            if self._column or self._has_numbers_in_content():
                 may_have_objects = yield from self._read_sample(connection)
                 if not may_have_objects:
                     return
@@ -72,12 +77,23 @@ class KeySpellings:
                 raise
             self._say(note_on_unread(error))
 
+    def _has_numbers_in_content(self) -> bool:
+        """Return True if uuids depend on how the source spells numbers. Cells have the spelling of their property."""
+        plan = self._destination.plan
+        has_numbers = any(item["dataType"][0] in NUMBER_TYPES for item in plan.properties.values())
+        return has_numbers and plan.request.uuid == CONTENT and not plan.source.has_cells
+
     def unseen_uuid(self) -> str | None:
         """Return a uuid that a sampled object would have under another spelling of its key or its class name.
 
         Examples of other spellings are 101.0 for the key 101, and an alias of the class. Returns None if no sampled
-        object has more than one possible uuid.
+        object has more than one possible uuid. For `uuid="content"`, any uuid will do if the rows may have floats.
         """
+        plan = self._destination.plan
+        if self.contents and (
+            plan.source.is_cut or any(type(it.first) in {int, float} for it in plan.columns.values())
+        ):
+            return next(iter(self.contents))
         for uuid, key in self.sample:
             candidates = self._derived(key, self._forms)
             if len(candidates) > 1:
@@ -91,6 +107,7 @@ class KeySpellings:
 
         That saves requests if uuids can't be looked up in bulk. If the sample is empty, all spellings are kept.
         """
+        self.tries_unseen = False
         if self.sample:
             self._forms = [
                 form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)
@@ -114,7 +131,8 @@ class KeySpellings:
         """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
         name = self._destination.class_name
         tenant = self._destination.tenant
-        pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, [self._property or ""])
+        properties = [self._property or ""] if self._column else None
+        pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, properties)
         try:
             objects = yield from pager.page("")
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
@@ -123,6 +141,8 @@ class KeySpellings:
             if getattr(error, "status_code", None) in {404, 405, 422}:  # single objects may still be found
                 return True
             raise
+        if not self._column:
+            self.contents = {item["id"]: section(item, "properties") for item in objects}
         keys = ((item["id"], section(item, "properties").get(self._property or "")) for item in objects)
         self.sample = [(uuid, key) for uuid, key in keys if not is_blank(key)]
         return bool(objects)

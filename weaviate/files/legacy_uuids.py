@@ -49,6 +49,8 @@ class LegacyUuids:
         contents = list(self._older_contents(row, content, is_converted=is_converted))
         if not self._source.has_cells and (self._unselected or original is not row):
             contents.append(self._content_without_options(row, original, content))
+        if self._plan.edits.is_null(""):
+            contents.append(self._content_with_empty_strings(original, content))
         uuids: list[str] = []
         for older in contents:
             with suppress(*ROW_ERRORS):  # no release could store a row whose content is not valid JSON
@@ -106,3 +108,9 @@ class LegacyUuids:
             if place and original.get(name) is not None:
                 older[spellings.get(place, place)] = original[name]
         return older
+
+    def _content_with_empty_strings(self, original: JsonObject, content: JsonObject) -> JsonObject:
+        """Return the dict that 0.6.0 hashed for a row. That release ignored `null=""`, but no other option."""
+        row = self._plan.edits.with_moved_values(original)
+        empty = [place for name, place in self._properties.items() if place and self._plan.edits.is_null(row.get(name))]
+        return content | {self._current.hashed_names.get(place, place): "" for place in empty}

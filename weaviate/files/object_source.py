@@ -30,7 +30,7 @@ from weaviate.files.sources import (
     survey_rows,
     with_additional,
 )
-from weaviate.files.tables import PLAIN_TYPES, plain_value, references
+from weaviate.files.tables import PLAIN_TYPES, from_database, plain_value, references
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -135,7 +135,7 @@ class ObjectSource(Source):
             return {**properties, UUID_COLUMN: uuid} if uuid else {**properties}
         if is_dataclass(item) and not isinstance(item, type):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
-            return row if all(map(_is_flat, row.values())) else asdict(item)
+            return row if all(map(_is_flat, row.values())) else from_database(asdict(item))
         return _from_other(item, self._class_name)
 
 
@@ -185,7 +185,7 @@ def _from_other(item: Any, class_name: ClassName) -> JsonObject:
     if hasattr(item, "__attrs_attrs__"):
         import attrs
 
-        return attrs.asdict(item)
+        return cast("JsonObject", from_database(attrs.asdict(item)))
     if callable(getattr(item, "to_dict", None)):  # a row of a pandas dataframe
         return {name: None if _is_missing(cell) else plain_value(cell) for name, cell in item.to_dict().items()}
     if is_pydantic(item):
@@ -196,7 +196,7 @@ def _from_other(item: Any, class_name: ClassName) -> JsonObject:
 
 
 def _from_mapping(item: Mapping[str, Any]) -> JsonObject:
-    """Copy a mapping, converting the pandas timestamps and lists of beacons that a dataframe's row may have."""
+    """Copy a mapping, converting pandas timestamps, lists of beacons, decimals and bytes, as in a dataframe."""
     row = dict(item)
     for name, value in item.items():
         if type(value) in PLAIN_TYPES:
@@ -205,6 +205,8 @@ def _from_mapping(item: Mapping[str, Any]) -> JsonObject:
             row[name] = None if _is_missing(value) else plain_value(value)
         elif type(value) is list and (found := references(value)):
             row[name] = found
+        else:
+            row[name] = from_database(value)
     return row
 
 
@@ -352,7 +354,8 @@ def _copy_of_row(value: Any) -> Any:
         return copy
     if kind is list or kind is tuple:
         if not value or value[0].__class__ in _IMMUTABLE:
-            return None if references(value) else value[:]
+            is_plain = from_database(value) is value or _IMMUTABLE.issuperset(map(type, value))
+            return value[:] if is_plain and not references(value) else None
         copy = list(map(_copy_of_row, value))
         return None if any(item is None for item in copy) else copy
     if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject:

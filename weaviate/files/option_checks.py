@@ -39,9 +39,11 @@ def _notes_on_header(plan: ImportPlan) -> list[Note]:
     first_cells = [str(column.first) for column in plan.columns.values() if column.first is not None]
     if set(map(name_key, names)).isdisjoint(map(name_key, first_cells)):
         return []
+    unknown = [repr(name) for name in names if name_key(name) not in map(name_key, first_cells)]
+    cause = f", because it lacks {', '.join(unknown)}" if unknown else ""
     text = (
-        f"the line with {', '.join(first_cells)} looks like a header, but it is imported as a row. To choose from a "
-        "header, give only names that it has. To replace a header with the names in columns, skip it"
+        f"the line with {', '.join(first_cells)} looks like a header, but it is imported as a row{cause}. To choose "
+        "from a header, give only names that it has. To replace a header with the names in columns, skip it"
     )
     return [Note(text, "skip_lines", (plan.request.options.get("skip_lines") or 0) + 1)]
 

@@ -9,10 +9,10 @@ from weaviate._core.definitions import NAMED_VECTOR, omit
 from weaviate.files.column_names import KEPT_ID, renaming_notes
 from weaviate.files.import_plan import is_named_vectors, is_vector
 from weaviate.files.import_report import Note
-from weaviate.files.values import DATABASE_NULL
+from weaviate.files.values import DATABASE_NULL, shortened
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate.files.import_plan import ImportPlan, Target
 
@@ -88,7 +88,7 @@ def _note_on_new_property(plan: ImportPlan, name: str, target: Target, *, has_ve
     if column.values and column.values.has_long_integers and name != plan.names.uuid:
         return Note(f"{name}: stored as text, because servers round numbers above 2^53")
     if column.values and column.values.needs_strings and name != plan.names.uuid:
-        return Note(f"{name} has values of several types, which are stored as text")
+        return _note_on_mixed_types(name, column.some_strings)
     if target.name in plan.properties:
         return None
     if target.data_type == "number" and plan.source.separator == "," == plan.decimals.of(name):
@@ -102,6 +102,15 @@ def _note_on_new_property(plan: ImportPlan, name: str, target: Target, *, has_ve
     if column.cells and plan.detects and target.data_type == "text":
         return column.cells.advice(column.first)
     return None
+
+
+def _note_on_mixed_types(name: str, strings: Collection[str]) -> Note:
+    """Return the note that a column becomes text. If one string is the only cause, it probably means "no value"."""
+    text = f"{name} has values of several types, which are stored as text"
+    if len(strings) != 1:
+        return Note(text)
+    (odd,) = strings
+    return Note(f"{text}. If {shortened(odd)} means no value", "null", odd)
 
 
 def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:

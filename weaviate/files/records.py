@@ -13,13 +13,14 @@ from weaviate.batch.results import SkippedRow
 from weaviate.files.column_names import name_key
 from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.exported_schema import read_classes, schema_path
+from weaviate.files.given_vectors import refuse_misnamed_vectors
 from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.sources import FileOptions as FileOptions  # noqa: PLC0414 - stubs of version 0.4.0 look here
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
-from weaviate.files.table_header import has_columns
+from weaviate.files.table_header import check_chosen_columns, has_columns
 from weaviate.files.table_sources import ParquetSource
 from weaviate.types import is_mapping, is_object
 from weaviate.warnings import warn_caller
@@ -66,8 +67,9 @@ def file_kind(path: str) -> str:
 def check_options(options: FileOptions) -> None:
     """Raise `FileError` or `TypeError` if an option has an invalid value, and warn about unknown options."""
     known = [*FileOptions.__annotations__, *_ARGUMENTS]
-    for name in options:
+    for name, value in options.items():
         if name not in known:
+            refuse_misnamed_vectors(name, value)
             warn_caller(f"The option {name!r} does not exist and is ignored{did_you_mean(name, known)}", UserWarning)
     if (decimal := options.get("decimal")) not in {None, ".", ","}:
         raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
@@ -116,10 +118,11 @@ class CellSource(Source):
         """
 
     def survey(self, columns: Columns) -> None:
-        self.count = len(self._header.titles)
+        self.count = self.skipped_count = len(self._header.titles)
         for some in self.cells(SURVEYED_ROWS, in_advance=True):
             self.count += len(some)
             part = self._validated_part(some)
+            self.skipped_count += len(part.skipped)
             lines = [line for line, row in zip(part.lines, part.rows, strict=True) if row.__class__ is list]
             rows = [row for row in part.rows if row.__class__ is list]
             for name, cells in zip(self.names, zip(*rows, strict=True), strict=False):
@@ -209,10 +212,13 @@ def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collecti
     is taken as the names of the columns of a file without a header.
     """
     if columns := options.get("columns"):
+        layout = None
         with suppress(FileError), file.open(in_advance=True) as text:
             layout = find_layout(text, {**options, "columns": None}, properties)
-            if has_columns(layout.header, columns):
-                return layout
+        if layout and has_columns(layout.header, columns):
+            return layout
+        if layout:
+            check_chosen_columns(layout.header, columns)
     with file.open(in_advance=True) as text:
         return find_layout(text, options, properties)
 

@@ -35,9 +35,9 @@ class RowEdits:
         """The longest paths come first, so that `a.b.c` is taken out of `a.b` before `a.b` moves."""
         self.found_paths: set[str] = set()
         """The paths that led to a nested value in at least one row so far."""
-        self._null = null or None
+        self._null = null
         self._is_table = bool(table_columns)
-        self.is_needed = bool(self.paths or self._null)
+        self.is_needed = bool(self.paths) or null is not None
 
     def has_path_into(self, column: str) -> bool:
         """Return True if an option names a dotted path into this column, such as `payload.city` for `payload`."""

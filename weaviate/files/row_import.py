@@ -22,7 +22,7 @@ from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.data.user_models import check_required, row_names
-from weaviate.files.class_setup import set_up
+from weaviate.files.class_setup import are_all_invalid, may_set_up, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
@@ -115,7 +115,8 @@ class RowImport:
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
         self._looks_ahead = False
         self._has_checked_options = False
-        self._numbered = 0
+        self._has_only_invalid_rows = False
+        self._fed = self._numbered = 0
         self._waiting = 0
         self._waiting_bytes = 0
         self._deadline = 0.0
@@ -150,7 +151,7 @@ class RowImport:
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
-        if request.row_names or isinstance(request.uuid, (str, PropertyKey)):
+        if request.row_names or isinstance(request.uuid, (str, PropertyKey)) or any(request.given_vectors.first()):
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -176,6 +177,12 @@ class RowImport:
         plan.survey()
         plan.decide()
         plan.check()
+        if self.source.count is not None and not (self.source.is_file and self.source.is_cut):
+            self.request.given_vectors.check_count(self.source.count - self.source.skipped_count)
+        if may_set_up(plan) and not (self.source.is_cut or self.source.has_failed_rows):
+            self._has_only_invalid_rows = are_all_invalid(
+                plan, map(plan.edits.edit_part, self.source.parts(PART_ROWS, ()))
+            )
         self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class.may_exist)
         self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
@@ -237,6 +244,8 @@ class RowImport:
 
         Returns True if the caller must run `settle` before feeding the next part.
         """
+        self._fed += len(part.rows)
+        self.request.given_vectors.check_count(self._fed, is_complete=False)
         self.tally.read += len(part.rows)
         if part.skipped:
             self.tally.skip(part.skipped)
@@ -254,6 +263,10 @@ class RowImport:
             return (is_first and not reads_ahead) or self._is_due(part)
         self._read(destination, part)
         return bool(self._unresolved) and (self._is_streamed_update or self._is_due(part))
+
+    def check_vectors_used(self) -> None:
+        """Raise `ValueError` if the source has ended before the vectors that were passed beside it."""
+        self.request.given_vectors.check_count(self._fed)
 
     def _check_typed_update(self) -> None:
         """Raise `TypeError` if options select columns, because an update sends all changes of a typed object."""
@@ -310,7 +323,7 @@ class RowImport:
             if waits:
                 return
             survey_rows(rows, destination.plan.column)
-            yield from self._prepare(destination)
+            yield from self._prepare(destination, self._unplanned)
             while self._unplanned:
                 self._read(destination, self._unplanned[0])
                 self._unplanned.popleft()
@@ -381,8 +394,11 @@ class RowImport:
                 self.say(note)
             self._has_checked_options = True
 
-    def _prepare(self, destination: Destination) -> Flow[None]:
-        """Finalize the plan for the columns seen so far, create what the schema lacks, and renew the row reader."""
+    def _prepare(self, destination: Destination, parts: Sequence[Part] = ()) -> Flow[None]:
+        """Finalize the plan for the columns seen so far, create what the schema lacks, and renew the row reader.
+
+        `parts` are the rows that wait for this plan. If all of them are invalid, nothing is created for them.
+        """
         plan = destination.plan
         plan.decide()
         if self._existing and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
@@ -391,12 +407,16 @@ class RowImport:
             self._check_options()
         plan.fix_types()
         plan.refuse_old_names()
+        if parts:
+            self._has_only_invalid_rows = may_set_up(plan) and are_all_invalid(plan, parts)
         if destination.class_name:
             yield from self._prepare_class(destination)
         is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
         if is_derived and destination.may_have_objects and destination.spellings is None:
             yield from self._find_spellings(destination)
         destination.follow_plan()
+        if self._has_only_invalid_rows and self.source.is_cut:
+            destination.planned.clear()  # a later row may be valid, and need the class
 
     def _prepare_class(self, destination: Destination) -> Flow[None]:
         """Report the notes about the plan, and create the class and the properties that the plan needs.
@@ -409,7 +429,7 @@ class RowImport:
         plan.is_hidden = plan.definition is None and destination.may_have_objects
         if not plan.is_closed:
             plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
-        if not (self.is_dry or plan.is_closed):
+        if not (self.is_dry or plan.is_closed or self._has_only_invalid_rows):
             yield from set_up(plan, self.say)
             for note in notes_on_index(plan):
                 self.say(note)
@@ -453,6 +473,9 @@ class RowImport:
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
         if (self.request.row_names or part.items) and not self.request.patches:
             _fail_incomplete_rows(read, self.request)
+        if (given := self.request.given_vectors).by_name:
+            pairs = zip(read.numbers, read.entries, strict=True)
+            read.entries = [(values, uuid, given.of_row(number, own)) for number, (values, uuid, own) in pairs]
         for note in destination.plan.decimals.notes.values():
             self.say(note)
         if not destination.class_name:

@@ -8,7 +8,8 @@ from itertools import repeat
 from types import NoneType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.definitions import ABOUT, NAMED_VECTOR
+from weaviate._core.arguments import DEFAULT_VECTOR, get_vector
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, vectors_by_name
 from weaviate._core.objects import ColumnVector
 from weaviate._core.uuids import are_canonical
 from weaviate.files.column_names import ALL_NAMED, UUID_COLUMN
@@ -54,6 +55,9 @@ class RowReader:
         self._required = [] if plan.source.is_file else plan.names.named_columns()
         self._vector_targets = {name: NAMED_VECTOR + name for name in self.vector_columns}
         self._has_only_unnamed_vector = list(self.vector_columns) == [""]
+        class_vectors = vectors_by_name(plan.definition or {})
+        # An export has the vector `default` also as `vector`. That twin remains if the user renames `vectors.default`.
+        self._drops_twin = plan.request.vector is None and bool(class_vectors) and "" not in class_vectors
         has_required_columns = all(name in plan.columns for _, name in self._required)
         has_extra_steps = (
             self.uuids.needs_choice or self._compute or self.values.shared_properties or self._inner.is_needed
@@ -148,6 +152,8 @@ class RowReader:
             vectors = vectors.pop(ALL_NAMED) | vectors
         if vectors.keys() == {""}:
             return vectors[""]
+        if self._drops_twin and "" in vectors and _has_twin(vectors):
+            del vectors[""]
         return vectors or None
 
     def _uuid_of_failed_row(self, part: Part, position: int) -> str:
@@ -161,6 +167,19 @@ class RowReader:
             uuid = values.get(ASSIGNED) or values.get(UUID_COLUMN)
             return uuid or self.uuids.for_empty_key(part, position, row) or ""
         return ""
+
+    def may_be_valid(self, part: Part, position: int) -> bool:
+        """Return False if a row is sure to fail. This does not call the user's functions, which may cost money."""
+        row = part.rows[position]
+        if row.__class__ is not dict or any(name not in row for _, name in self._required):
+            return False
+        if part.computed and isinstance(part.computed[position][0], Exception):
+            return False
+        try:
+            self.values.read(row)
+        except ROW_ERRORS:
+            return False
+        return True
 
     def converts(self, name: str, value: Any) -> bool:
         """Return True if the plan stores this value of a column, or leaves the column out as the user asked.
@@ -294,6 +313,14 @@ def _without_columns_and_nulls(
                 if is_removed or values[name] is None:
                     del values[name]
     return copies
+
+
+def _has_twin(vectors: JsonObject) -> bool:
+    """Return True if a row's unnamed vector equals one of its named vectors, other than `default`."""
+    if DEFAULT_VECTOR in vectors:  # every write drops the twin of that vector
+        return False
+    unnamed = get_vector(vectors[""])
+    return any(name and get_vector(vector) == unnamed for name, vector in vectors.items())
 
 
 def _has_strings(part: Part) -> bool:

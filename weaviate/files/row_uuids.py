@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._core.arguments import get_valid_uuid
@@ -10,6 +10,7 @@ from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, rando
 from weaviate.files.content_uuids import ContentUuids
 from weaviate.files.import_plan import ASSIGNED
 from weaviate.files.legacy_uuids import LegacyUuids
+from weaviate.files.number_spellings import NumberSpellings
 from weaviate.files.values import DATABASE_NULL, NULLS, TEXT_TYPES
 
 if TYPE_CHECKING:
@@ -27,9 +28,12 @@ class Spellings(Protocol):
     """Lists the uuids under which a class may already have a key. `KeySpellings` implements it.
 
     `other_names`: the names of the class, including its aliases, except the name that the call uses.
+    `contents`, `tries_unseen`: the arguments for `NumberSpellings`.
     """
 
     other_names: list[str]
+    contents: dict[str, JsonObject]
+    tries_unseen: bool
 
     def uuids_of(self, key: Any) -> list[str]: ...
 
@@ -128,8 +132,17 @@ class RowUuids:
             original = part.original_row(position)
             candidates = [self._content.uuid(content, name) for name in names]
             candidates += self._legacy.uuids(row, original, content, names, is_converted=is_converted)
+            candidates += self._numbers.uuids(content) if self._numbers else ()
             self._add_older(position, uuid, candidates)
         return uuid
+
+    @cached_property
+    def _numbers(self) -> NumberSpellings | None:
+        spellings = self.spellings
+        if not (spellings and spellings.contents):
+            return None
+        names = [self._plan.request.class_name, *spellings.other_names]
+        return NumberSpellings(self._content, spellings.contents, names, tries_integers=spellings.tries_unseen)
 
     def _add_older(self, position: int, uuid: str | None, candidates: Sequence[str]) -> None:
         if others := [each for each in candidates if each != uuid]:

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping, Sized
+from collections.abc import Callable, Mapping, Sequence, Sized
 from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, TypedDict
 
 from weaviate._core.definitions import ABOUT
-from weaviate.types import is_list_or_tuple, is_object
+from weaviate.types import ArrayLike, VectorInput, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterable, Collection, Iterable, Iterator, Sequence
+    from collections.abc import AsyncIterable, Collection, Iterable, Iterator
     from os import PathLike
 
     from weaviate.batch.results import SkippedRow
@@ -42,8 +42,11 @@ AsyncObjects: TypeAlias = "Objects | AsyncIterable[Any]"
 UuidSource: TypeAlias = str | Callable[[Any], Any] | None
 """The source of an object's uuid: the name of a key, or a function that is called with the object."""
 
-VectorSource: TypeAlias = UuidSource | Mapping[str, str]
-"""The source of an object's vector: the name of a key, a key for each named vector, or a function of the object."""
+Vectors: TypeAlias = Sequence[VectorInput | None] | ArrayLike
+"""One vector for each row: a list of vectors, or a matrix such as a numpy array."""
+
+VectorSource: TypeAlias = UuidSource | Vectors | Mapping[str, str | Vectors]
+"""The source of an object's vector: a key, a function of the object, or `Vectors`. A dict names several vectors."""
 
 IfExists: TypeAlias = Literal["replace", "skip"]
 """Replace or skip a row whose uuid already exists."""
@@ -189,6 +192,9 @@ class Source(ABC):
     """The columns that are the named index of a dataframe."""
 
     count: int | None = None
+    skipped_count = 0
+    """The number of titles and empty rows among `count`."""
+
     notes: Sequence[Note] = ()
     classes: Sequence[JsonObject] = ()
     """The class definitions that came with an export: the exported class, then the classes that it refers to."""

@@ -13,7 +13,7 @@ from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError
-from weaviate.files.table_header import Header, find_header, has_columns
+from weaviate.files.table_header import Header, check_chosen_columns, find_header, has_columns
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -161,10 +161,13 @@ def find_sheet_header(
     taken as the names of the columns of a sheet without a header.
     """
     if columns:
+        header = None
         with suppress(FileError):
             header = find_sheet_header(path, name, skip_lines, renamed, None)
-            if has_columns(header, columns):
-                return header
+        if header and has_columns(header, columns):
+            return header
+        if header:
+            check_chosen_columns(header, columns)
         return Header(skip_lines or 0, list(columns))
     rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
     return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.files.column_names import name_key
+from weaviate._core.hints import did_you_mean
+from weaviate.files.column_names import is_unnamed, name_key
 from weaviate.files.import_report import FileError
 
 if TYPE_CHECKING:
@@ -66,6 +67,20 @@ def has_columns(header: Header, columns: Sequence[str]) -> bool:
     """
     names = set(map(name_key, header.names))
     return len(header.names) > 1 and names.issuperset(map(name_key, columns))
+
+
+def check_chosen_columns(header: Header, columns: Sequence[str]) -> None:
+    """Raise `FileError` if `columns` is meant to select from this header, but has a name that the header lacks.
+
+    That is the case if the header has some of the names, and `columns` can't name all columns of the file, because
+    their numbers differ.
+    """
+    names = set(map(name_key, header.names))
+    unknown = [name for name in columns if name_key(name) not in names]
+    width = _used_width(["" if is_unnamed(name) else name for name in header.names])
+    if 0 < len(unknown) < len(columns) and len(columns) not in range(width, len(header.names) + 1):
+        hint = did_you_mean(unknown[0], header.names) or "."
+        raise FileError(f"columns: the file has no column {unknown[0]!r}{hint} It has {', '.join(header.names)}")
 
 
 def _used_width(cells: Sequence[str]) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from datetime import UTC, datetime
 from decimal import Decimal
 from itertools import pairwise
@@ -13,7 +12,8 @@ from uuid import UUID
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.imports import optional_package
-from weaviate._core.objects import ColumnVector
+from weaviate._core.objects import Base64, ColumnVector
+from weaviate.types import is_list_or_tuple, is_object
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -22,14 +22,10 @@ if TYPE_CHECKING:
 PLAIN_TYPES = frozenset({str, int, float, bool, NoneType})
 """Values of these types are sent as they are."""
 
+_DATABASE_TYPES = (Decimal, bytes, bytearray, memoryview)
+_MAX_DEPTH = 20
 _UUID_BYTES = 16
 _BEACON = "weaviate://"
-
-
-class Base64(str):
-    """A string that holds binary data from a table as base64. A new property for such values gets the type `blob`."""
-
-    __slots__ = ()
 
 
 def telling_values(column: Any, *, only_first: bool) -> list[Any]:
@@ -173,10 +169,8 @@ def plain_value(value: Any) -> Any:
         return value
     if isinstance(value, datetime):
         return value if value.tzinfo else value.replace(tzinfo=UTC)
-    if isinstance(value, Decimal):
-        return int(value) if value.as_tuple().exponent == 0 else float(value)
-    if isinstance(value, bytes):
-        return Base64(b64encode(value).decode())
+    if isinstance(value, _DATABASE_TYPES):
+        return from_database(value)
     if isinstance(value, dict):
         fields = cast("JsonObject", value).items()
         return {name: plain_value(item) for name, item in fields if item is not None}
@@ -189,6 +183,26 @@ def plain_value(value: Any) -> Any:
     if kind in {"O", "M"}:  # the lists of pandas
         return plain_value(value.astype("datetime64[us]" if kind == "M" else "O").tolist())
     return value
+
+
+def from_database(value: Any, parents: tuple[int, ...] = ()) -> Any:
+    """Convert the types of database drivers: decimals to numbers, and bytes to base64, also inside lists and dicts.
+
+    `parents` are the ids of the enclosing values. A value that contains itself is left for the encoder to reject.
+    """
+    if isinstance(value, Decimal):
+        return int(value) if value.as_tuple().exponent == 0 else float(value)
+    if isinstance(value, (bytes, bytearray)) or (isinstance(value, memoryview) and value.format in "Bc"):
+        return Base64.of(bytes(cast("bytes", value)))
+    given: Any = value
+    if id(given) in parents or len(parents) > _MAX_DEPTH:
+        return given
+    if is_object(given) and not PLAIN_TYPES.issuperset(map(type, given.values())):
+        return {name: from_database(item, (*parents, id(given))) for name, item in given.items()}
+    is_vector = is_list_or_tuple(given) and len(given) > 16 and type(given[0]) is float  # too slow to walk
+    if is_list_or_tuple(given) and not is_vector and not PLAIN_TYPES.issuperset(map(type, given)):
+        return [from_database(item, (*parents, id(given))) for item in given]
+    return given
 
 
 def references(items: Any) -> list[JsonObject] | None:

@@ -10,6 +10,7 @@ import math
 import re
 from collections.abc import Mapping
 from datetime import date
+from decimal import Decimal
 from itertools import chain
 from types import NoneType
 from typing import TYPE_CHECKING, Any
@@ -17,8 +18,8 @@ from uuid import UUID
 
 from weaviate._core.arguments import CANONICAL_UUID, PROPERTY_NAME, is_uuid, rfc3339
 from weaviate._core.definitions import properties_by_name
+from weaviate._core.objects import Base64
 from weaviate.files.cell_formats import LARGEST_INT, is_instant, loses_digits
-from weaviate.files.tables import Base64
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -27,10 +28,10 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _KINDS: tuple[tuple[type | tuple[type, ...], str], ...] = (
-    (Base64, "blob"),
+    ((Base64, bytes, bytearray, memoryview), "blob"),
     (str, "string"),
     (bool, "boolean"),
-    ((int, float), "number"),
+    ((int, float, Decimal), "number"),
     (date, "date"),
     (UUID, "uuid"),
     ((list, tuple), "list"),

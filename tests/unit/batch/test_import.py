@@ -4,7 +4,7 @@ import dataclasses
 import io
 import sys
 from datetime import datetime, timedelta, timezone
-from decimal import Decimal
+from fractions import Fraction
 from functools import partial
 
 import attrs
@@ -95,7 +95,7 @@ def test_uuids_of_the_content_stay_the_same(server, batch):
 
 
 def test_refused_objects_were_never_sent(batch):
-    rows = [{"n": 1}, {"price": Decimal("9.90")}, Row({1}), {"n": 2}]
+    rows = [{"n": 1}, {"price": Fraction(99, 10)}, Row({1}), {"n": 2}]
 
     with pytest.warns(UserWarning, match="^2 of 4 objects"):
         result = batch.import_objects(rows, "Book")
@@ -103,7 +103,7 @@ def test_refused_objects_were_never_sent(batch):
         rejected = batch.import_objects([{"n": 1}] * 4, "Nowhere")
 
     assert [(item.index, item.object) for item in result.refused] == [(1, rows[1]), (2, rows[2])]
-    assert "Decimal" in result.refused[0].reason
+    assert "Fraction" in result.refused[0].reason
     assert (rejected.refused, rejected.failed[0].object) == ([], {"n": 1})
 
 
@@ -114,7 +114,7 @@ def test_one_dict_is_not_a_list_of_objects(batch):
 
 def test_objects_that_can_t_be_sent_are_reported_like_rejected_ones(batch):
     batch.configure(callback=None)
-    rows = [{"n": 1}, {"price": Decimal("9.90")}, {"made": NOON}, 5, {"price": float("nan")}]
+    rows = [{"n": 1}, {"price": Fraction(99, 10)}, {"made": NOON}, 5, {"price": float("nan")}]
 
     with pytest.warns(UserWarning, match=r"^4 of 5 objects were not stored.*See result\.failed$") as caught:
         result = batch.import_objects(rows, "Book", uuid=lambda row: ID, progress=False)
@@ -130,7 +130,7 @@ def test_objects_that_can_t_be_sent_are_reported_like_rejected_ones(batch):
 
 @pytest.mark.filterwarnings("ignore:3 of 3 objects were not stored")
 def test_a_failed_object_has_the_number_of_its_row(batch):
-    rows = [{"n": 0}, {"n": Decimal(1)}, {"n": 2}]
+    rows = [{"n": 0}, {"n": Fraction(1)}, {"n": 2}]
 
     result = batch.import_objects(rows, "Nowhere")
 
@@ -150,8 +150,8 @@ def test_a_misspelled_column_is_reported(server, batch, argument):
 def test_raise_on_error_includes_objects_that_can_t_be_sent(batch):
     batch.configure(raise_on_error=True)
 
-    with pytest.raises(BatchError, match="Decimal") as caught:
-        batch.import_objects([{"n": 1}, {"n": Decimal(1)}], "Book")
+    with pytest.raises(BatchError, match="Fraction") as caught:
+        batch.import_objects([{"n": 1}, {"n": Fraction(1)}], "Book")
 
     assert caught.value.result.stored == 1
     assert caught.value.failed == caught.value.result.failed

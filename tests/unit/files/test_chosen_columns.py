@@ -327,3 +327,51 @@ def test_failed_rows_are_imported_with_the_options_of_their_first_file(books):
     failed.write_text(failed.read_text().replace('"MM"', "2000"))
 
     assert main(["import", str(failed), *options]) == 0
+
+
+@pytest.mark.parametrize("kind", ["csv", "xlsx"])
+@pytest.mark.parametrize("columns", [["name", "taem"], ["name", "taem", "salary", "city"]])
+def test_a_misspelled_choice_from_a_header_is_named_before_any_write(books, kind, columns):
+    with pytest.raises(ValueError, match="no column 'taem', did you mean 'team'"):
+        books.load(source(books, kind, PEOPLE), columns=columns, detect_types=True)
+
+    assert not books.client.schema.exists("Book")
+
+
+def test_an_import_without_a_valid_row_creates_no_class(books):
+    result = books.load(books.file("a.csv", "1,2,3\n4,5,6\n"), columns=["a", "b"], detect_types=True)
+
+    assert (len(result.failed), books.client.schema.exists("Book")) == (2, False)
+
+
+@pytest.mark.parametrize("form", [list, iter])
+def test_an_import_without_a_valid_row_adds_no_property(books, form):
+    books.create(pages="int")
+
+    result = books.load(form([{"pages": "many", "cover": b"\x00"}] * 2))
+
+    assert (len(result.failed), books.types()) == (2, {"pages": "int"})
+
+
+def test_a_valid_row_after_invalid_ones_gets_its_property(books):
+    books.create(pages="int")
+
+    books.load({"pages": pages, "cover": b"\x00"} for pages in ["many"] * 120 + [7])
+
+    assert books.types() == {"pages": "int", "cover": "blob"}
+
+
+@pytest.mark.parametrize("kind", ["dicts", "jsonl", "pandas"])
+def test_null_may_be_the_empty_string(books, kind):
+    books.load(source(books, kind, [{"name": "a", "price": 9.5}, {"name": "b", "price": ""}]), null="")
+
+    assert properties(books) == [{"name": "a", "price": 9.5}, {"name": "b"}]
+
+
+def test_a_content_with_an_empty_string_replaces_the_object_from_before_null_applied(books):
+    rows = [{"name": "a", "team": "", "salary": 1}]
+    books.load(rows, uuid="content", columns=["name", "team"])
+
+    books.load(rows, uuid="content", columns=["name", "team"], null="")
+
+    assert properties(books) == [{"name": "a"}]

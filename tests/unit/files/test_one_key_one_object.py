@@ -2,6 +2,7 @@
 
 import asyncio
 
+import pandas
 import pytest
 
 import weaviate
@@ -312,3 +313,29 @@ def test_an_upsert_says_that_it_does_not_store_its_key(books, caplog):
     WRITES["upsert"](books.client.batch, [{"id": 4711, "title": "Tides"}], "Book", "id")
 
     assert "id gives the uuids, but is not stored. To keep it, add the property sourceId to Book" in caplog.text
+
+
+CHUNKS = [{"text": f"chunk {page}", "page": page, "part": 1, "weight": page / 2} for page in range(1, 6)]
+
+
+@pytest.mark.parametrize("if_exists", ["replace", "skip"])
+@pytest.mark.parametrize("gap_first", [False, True])
+@pytest.mark.parametrize("form", [pandas.DataFrame, lambda rows: iter(pandas.DataFrame(rows).to_dict("records"))])
+def test_a_content_is_found_after_a_gap_has_turned_its_integers_into_floats(books, form, gap_first, if_exists):
+    with_gap = [*CHUNKS, {"text": "appendix", "part": 1, "weight": 1.0}]
+    first, second = (with_gap, CHUNKS) if gap_first else (CHUNKS, with_gap)
+    books.load(form(first), uuid="content")
+    before = books.objects().keys()
+
+    books.load(form(second), uuid="content", if_exists=if_exists)
+
+    assert before <= books.objects().keys()
+    assert [text for text in books.column("text") if text != "appendix"] == [row["text"] for row in CHUNKS]
+
+
+def test_a_new_content_keeps_the_uuid_of_its_own_spelling(books):
+    books.load([{"page": 1}], uuid="content")
+
+    books.load([{"page": 2.0}], uuid="content")
+
+    assert books.objects().keys() == {generate_uuid5(f'[["page",{page}]]', "Book//") for page in (1, 2.0)}

@@ -106,3 +106,15 @@ def test_the_twin_is_no_property_beside_computed_vectors(faq, caplog):
 
     assert list(faq.types()) == ["text"]
     assert "vector is left out" in caplog.text
+
+
+def test_the_twin_of_a_renamed_vector_column_is_left_out(books):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    books.client.schema.create_class({"class": "Former", "vectorConfig": {"default": own}})
+    books.client.schema.create_class({"class": "Book", "vectorConfig": {"body": own, "title": own}})
+    uuid = books.client.data_object.create({"text": "tides"}, "Former", vector={"default": [0.5, 1]})
+    frame = books.client.data_object.export("Former", vectors=True).to_pandas()
+
+    books.load(frame.rename(columns={"vectors.default": "vectors.body"}))
+
+    assert books.objects()[uuid]["vectors"] == {"body": [0.5, 1]}

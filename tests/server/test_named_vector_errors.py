@@ -1,0 +1,70 @@
+"""An error about named vectors shows the argument and the names of the class, and following it works."""
+
+import re
+
+import pytest
+
+import weaviate
+
+pytestmark = pytest.mark.since("1.39")
+
+OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+UUID = "00000000-0000-0000-0000-000000000001"
+NAMES = "are 'content', 'heading'"
+VECTOR = [0.5, 1.0]
+
+
+@pytest.fixture
+def client(connect):
+    client = connect(additional_config=weaviate.Config(raise_graphql_errors=True))
+    client.batch.configure(raise_on_error=True, callback=None)
+    return client
+
+
+@pytest.fixture
+def chunk(client, make_class):
+    name = make_class({"name": "text", "dataType": ["text"]}, vectorConfig={"content": OWN, "heading": OWN})
+    client.data_object.create({"text": "tides"}, name, UUID, {"content": [1.0, 1.0]})
+    return name
+
+
+ROW = {"text": "waves"}
+WRITES = {
+    "import": lambda client, name, vector: client.batch.import_objects([ROW | {"id": UUID}], name, vector=[vector]),
+    "function": lambda client, name, vector: client.batch.import_objects([{"id": UUID}], name, vector=lambda _: vector),
+    "update rows": lambda client, name, vector: client.batch.update_objects(name, [{"id": UUID}], vector=[vector]),
+    "create": lambda client, name, vector: client.data_object.create(ROW, name, vector=vector),
+    "replace": lambda client, name, vector: client.data_object.replace(ROW, name, UUID, vector=vector),
+    "update": lambda client, name, vector: client.data_object.update(ROW, name, UUID, vector=vector),
+}
+
+
+@pytest.mark.parametrize("write", WRITES)
+def test_a_write(client, chunk, write):
+    for wrong in VECTOR, {"contnet": VECTOR}:
+        with pytest.raises(weaviate.WeaviateBaseError, match=re.escape('vector={"name": ...}')) as caught:
+            WRITES[write](client, chunk, wrong)
+        assert NAMES in str(caught.value)
+
+    WRITES[write](client, chunk, {"content": VECTOR})
+
+    assert {"content": VECTOR} in [item["vectors"] for item in client.data_object.iterate(chunk, include=["vector"])]
+
+
+SEARCHES = {
+    "vector": lambda query, **target: query.with_near_vector({"vector": VECTOR}, **target),
+    "object": lambda query, **target: query.with_near_object({"id": UUID}, **target),
+    "hybrid": lambda query, **target: query.with_hybrid("tides", vector=VECTOR, **target),
+}
+
+
+@pytest.mark.parametrize("search", SEARCHES)
+def test_a_search(client, chunk, search):
+    for wrong in {}, {"target": "contnet"}:
+        with pytest.raises(weaviate.WeaviateBaseError, match="target=") as caught:
+            SEARCHES[search](client.query.get(chunk, "text"), **wrong).do()
+        assert NAMES in str(caught.value)
+
+    found = SEARCHES[search](client.query.get(chunk, "text"), target="content").do()
+
+    assert found["data"]["Get"][chunk] == [{"text": "tides"}]

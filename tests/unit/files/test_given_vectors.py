@@ -1,0 +1,162 @@
+"""`vector=` takes vectors as models return them: one for each row, beside the rows."""
+
+import asyncio
+
+import numpy as np
+import pandas as pd
+import polars as pl
+import pyarrow as pa
+import pytest
+
+import weaviate
+from tests.typing.typed_library import Article
+from tests.unit.files.test_all_sources import FORMS, IDS, written
+
+VECTORS = [[0.5, 1.0], [0.25, 2.0], [0.125, 3.0]]
+ROWS = [{"id": uuid, "title": title} for uuid, title in zip(IDS, "abc", strict=False)]
+SHAPES = {
+    "lists": VECTORS,
+    "matrix": np.array(VECTORS, "float32"),
+    "arrays": list(np.array(VECTORS)),
+    "series": pd.Series(VECTORS, index=[2, 1, 0]),
+    "frame": pd.DataFrame(VECTORS),
+    "polars": pl.Series(VECTORS),
+    "arrow": pa.array(VECTORS),
+}
+
+
+def vectors(books, key="vector"):
+    objects = books.objects()
+    return [objects[uuid].get(key) for uuid in sorted(objects)]
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_each_row_of_every_source_gets_its_vector(books, form):
+    books.load(written(ROWS, form, books.folder), vector=SHAPES["matrix"])
+
+    assert vectors(books) == VECTORS
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+def test_vectors_count_by_their_position(books, shape):
+    books.load(ROWS, vector=SHAPES[shape])
+
+    assert vectors(books) == VECTORS
+
+
+def test_a_dict_creates_named_vectors_from_matrices_and_columns(books):
+    rows = [row | {"short": [1.0]} for row in ROWS]
+
+    books.load(rows, vector={"body": SHAPES["matrix"], "notes": [None, [2.0], None], "title": "short"})
+
+    expected = [{"body": vector, "title": [1.0]} for vector in VECTORS]
+    expected[1]["notes"] = [2.0]
+    assert vectors(books, "vectors") == expected
+    assert list(books.types()) == ["title"]
+
+
+def test_a_third_axis_makes_multi_vectors(books):
+    books.load(ROWS[:1], vector={"tokens": np.array([VECTORS])})
+
+    assert vectors(books, "vectors") == [{"tokens": VECTORS}]
+
+
+def test_failed_skipped_and_empty_rows_shift_no_vector(books):
+    books.create(pages="int")
+    books.load([{"id": IDS[1]}], vector=[[9.0, 9.0]])
+    path = books.file("a.csv", f"id,pages\n{IDS[0]},many\n,\n{IDS[1]},2\n{IDS[2]},3\n")
+
+    books.load(path, vector=VECTORS, if_exists="skip")
+
+    assert vectors(books) == [[9.0, 9.0], VECTORS[2]]
+
+
+def test_typed_objects_get_their_vectors_in_imports_and_updates(books):
+    articles = [Article(title=title) for title in "abc"]
+
+    def stored():
+        read = books.client.data_object.get_by_id
+        return [read(each.uuid, class_name="Article", with_vector=True)["vector"] for each in articles]
+
+    books.client.batch.import_objects(articles, Article, vector=SHAPES["matrix"])
+    assert stored() == VECTORS
+
+    books.client.batch.update_objects(Article, articles, vector=VECTORS[::-1])
+    assert stored() == VECTORS[::-1]
+
+
+def test_asyncio_imports_and_updates():
+    async def rows():
+        for row in ROWS:
+            yield row
+
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.batch.import_objects(rows(), "Book", vector={"a": SHAPES["matrix"], "b": VECTORS})
+            await client.batch.update_objects("Book", ROWS, vector={"b": VECTORS[::-1]})
+            with pytest.raises(ValueError, match="number of vectors is 4, and the number of rows is 3"):
+                await client.batch.import_objects(rows(), "Other", vector=[*VECTORS, None])
+            return [item["vectors"] async for item in client.data_object.iterate("Book", include=["vector"])]
+
+    assert asyncio.run(run()) == [{"a": a, "b": b} for a, b in zip(VECTORS, VECTORS[::-1], strict=True)]
+
+
+@pytest.mark.parametrize("form", [form for form in FORMS if form != "generator"])
+@pytest.mark.parametrize("count", [2, 4])
+def test_lengths_that_differ_are_an_error_before_any_write(books, form, count):
+    with pytest.raises(ValueError, match=f"number of vectors is {count}, and the number of rows is 3"):
+        books.load(written(ROWS, form, books.folder), vector={"body": np.ones((count, 2))})
+
+    assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize(("count", "rows"), [(2, "at least 3"), (4, "3")])
+def test_the_length_of_a_generator_is_checked_when_it_shows(books, count, rows):
+    message = f"number of vectors is {count}, and the number of rows is {rows}:"
+
+    with pytest.raises(ValueError, match=message):
+        books.load(iter(ROWS), vector=np.ones((count, 2)))
+    with pytest.raises(ValueError, match=message):
+        books.client.batch.update_objects("Book", iter(ROWS), vector=np.ones((count, 2)), upsert=True)
+
+    assert all(vectors(books))
+
+
+@pytest.mark.parametrize(
+    ("vector", "message"),
+    [
+        ({"a": VECTORS, "b": VECTORS[:2]}, "3 for 'a' and 2 for 'b'"),
+        ([0.5, 1.0, 2.0], "its first item is 0.5"),
+        (np.ones(3), "its first item is"),
+        (["a", "b", "c"], "its first item is 'a'"),
+        (iter(VECTORS), "For a generator, use list"),
+        ({"a": 5}, "int was given"),
+    ],
+)
+def test_other_values_are_rejected(books, vector, message):
+    with pytest.raises((TypeError, ValueError), match=message):
+        books.load(ROWS, vector=vector)
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        {"vectors": VECTORS},
+        {"vectors": len},
+        {"vecor": "title"},
+        {"embedding_column": "title"},
+        {"x": SHAPES["matrix"]},
+    ],
+    ids=lambda option: next(iter(option)),
+)
+def test_vectors_under_another_keyword_are_not_lost(books, option):
+    with pytest.raises(TypeError, match="pass the vectors as vector="):
+        books.load(ROWS, **option)
+
+    assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize("option", [{"vectors": True}, {"vectorizer": "none"}, {"embedding_model": "small"}])
+def test_unknown_options_without_vectors_still_only_warn(books, option):
+    with pytest.warns(UserWarning, match="does not exist and is ignored"):
+        assert books.load(ROWS, **option).stored == 3

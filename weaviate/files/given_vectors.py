@@ -1,0 +1,121 @@
+"""Vectors that the user passes beside the rows, as in `import_objects(chunks, Chunk, vector=embeddings)`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from numbers import Number
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate._core.arguments import type_name
+from weaviate._core.definitions import UNNAMED
+from weaviate._core.hints import did_you_mean
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from weaviate.types import JsonObject
+
+_LIKE_VECTOR = re.compile(
+    r"(\w+_)?(vectors?|vecs?|embeddings?|embs?|embed)(_(columns?|col|key|field|function|func|fn))?"
+)
+
+
+class GivenVectors:
+    """The lists and matrices in the argument `vector`. Each has one vector for each row, in the order of the rows.
+
+    `by_name` has them by the name of the vector, which is "" for the unnamed vector. It is empty if the argument only
+    names columns or is a function. Raises `TypeError` or `ValueError` if the argument is invalid.
+    """
+
+    def __init__(self, argument: object) -> None:
+        self.by_name: dict[str, Any] = {}
+        if is_mapping(argument):
+            given = {name: each for name, each in argument.items() if not isinstance(each, str)}
+            self.by_name = {name: _indexable(each, f"vector[{name!r}]") for name, each in given.items()}
+        elif not (argument is None or callable(argument) or isinstance(argument, str)):
+            self.by_name = {UNNAMED: _indexable(argument, "vector")}
+        lengths = {name: len(vectors) for name, vectors in self.by_name.items()}
+        if len(set(lengths.values())) > 1:
+            found = " and ".join(f"{length:,} for {name!r}" for name, length in lengths.items())
+            raise ValueError(f"vector must have one vector for each row under each name, but it has {found}")
+        self.count = next(iter(lengths.values()), 0)
+
+    def first(self) -> JsonObject:
+        """Return the first value of each vector, by its name, as an example of its shape."""
+        found: JsonObject = {}
+        for name, vectors in self.by_name.items():
+            example = next((each for each in vectors if each is not None), None)
+            found |= example if is_mapping(example) else {name: example}
+        return found
+
+    def of_row(self, number: int, from_columns: Any) -> Any:
+        """Return the vector of the row with this index, or a dict of its named vectors, or None.
+
+        `from_columns` is what the row's own columns gave, in the same form.
+        """
+        vectors = {name: each[number] for name, each in self.by_name.items()}
+        if from_columns is not None:
+            vectors |= from_columns if is_mapping(from_columns) else {UNNAMED: from_columns}
+        if len(vectors) == 1 and UNNAMED in vectors:
+            return vectors[UNNAMED]
+        return {name: vector for name, vector in vectors.items() if vector is not None} or None
+
+    def check_count(self, rows: int, *, is_complete: bool = True) -> None:
+        """Raise `ValueError` unless there is one vector for each row. Without `is_complete`, more rows may follow."""
+        if self.by_name and (rows > self.count or (is_complete and rows < self.count)):
+            found = f"{rows:,}" if is_complete else f"at least {rows:,}"
+            raise ValueError(
+                f"the number of vectors is {self.count:,}, and the number of rows is {found}: "
+                "vector must have one vector for each row, in the same order. Use None for a row without a vector"
+            )
+
+
+def _indexable(vectors: Any, name: str) -> Any:
+    """Return a list or a matrix in a form whose items are its vectors. Arrays and tensors are not copied."""
+    kind = type_name(vectors)
+    if hasattr(vectors, "to_pylist"):  # Arrow
+        vectors = vectors.to_pylist()
+    elif hasattr(vectors, "to_numpy"):  # pandas and polars, whose index is not the position
+        vectors = vectors.to_numpy()
+    is_array = hasattr(vectors, "__array__") and bool(getattr(vectors, "shape", ()))
+    if not is_array and (not isinstance(vectors, Sequence) or isinstance(vectors, (bytes, bytearray))):
+        fix = ". For a generator, use list(...)" if hasattr(vectors, "__next__") else ""
+        raise TypeError(
+            f"{name} must be the name of a column, a list or a matrix with one vector for each row, a dict of those, "
+            f"or a function of the row, {kind} was given{fix}"
+        )
+    items = cast("Any", vectors)
+    if len(items) and not (items[0] is None or is_mapping(items[0]) or _has_items(items[0])):
+        raise TypeError(
+            f"{name} must have one vector for each row, but its first item is {items[0]!r:.80}. "
+            "For a single row, put its vector into a list"
+        )
+    return items
+
+
+def _has_items(value: Any) -> bool:
+    """Return True for a sequence or an array, and False for a string, a number or an array without axes."""
+    if hasattr(value, "shape"):
+        return bool(value.shape)
+    return hasattr(value, "__len__") and not isinstance(value, (str, bytes))
+
+
+def refuse_misnamed_vectors(keyword: str, value: Any) -> None:
+    """Raise `TypeError` if an unknown keyword of an import holds vectors, which would otherwise be lost."""
+    is_like_vector = bool(_LIKE_VECTOR.fullmatch(keyword.lower()) or did_you_mean(keyword[:20], ["vector"]))
+    is_like_vector &= not keyword.startswith(("vectoriz", "vector_index", "vector_config", "vectorIndex"))
+    # The column `vector` is used without any argument.
+    names_source = callable(value) or is_mapping(value) or (isinstance(value, str) and value != "vector")
+    if _is_matrix(value) or (is_like_vector and (names_source or (_has_items(value) and len(value) > 0))):
+        raise TypeError(
+            f"import_objects has no argument {keyword!r}: pass the vectors as vector=embeddings, "
+            'or named vectors as vector={"name": embeddings}'
+        )
+
+
+def _is_matrix(value: Any) -> bool:
+    if isinstance(value, Mapping):
+        return any(map(_is_matrix, cast("JsonObject", value).values()))
+    if is_list_or_tuple(value) and value and _has_items(value[0]) and not is_mapping(value[0]):
+        return isinstance(next(iter(value[0]), None), Number)
+    return len(getattr(value, "shape", ())) > 1
