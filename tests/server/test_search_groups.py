@@ -26,11 +26,11 @@ def names(client, make_class):
     return chunk, document
 
 
-def rows(query):
+def groups(query):
     answer = query.do()
     assert "errors" not in answer
-    (found,) = answer["data"]["Get"].values()
-    return found
+    (rows,) = answer["data"]["Get"].values()
+    return [row["_additional"]["group"] for row in rows]
 
 
 @pytest.mark.parametrize("by", ["document", "page", "pages", "share", "first"])
@@ -38,8 +38,8 @@ def test_keyword_and_hybrid_searches_have_the_groups_of_a_vector_search(client, 
     query = client.query.get(names[0], ["text"]).with_group_by([by], 3, 2).with_additional(GROUP)
     near = query.copy().with_near_vector([1.0, 0.0])
 
-    assert rows(query.copy().with_hybrid("tides", vector=[1.0, 0.0])) == rows(near) != []
-    assert rows(query.with_bm25("tides")) == rows(near.with_limit(4)) != []
+    assert groups(query.copy().with_hybrid("tides", vector=[1.0, 0.0])) == groups(near) != []
+    assert groups(query.with_bm25("tides")) == groups(near.with_limit(4)) != []
 
 
 def test_the_hits_can_select_the_reference_that_they_are_grouped_by(client, names):
@@ -58,13 +58,13 @@ def test_the_hits_can_select_the_reference_that_they_are_grouped_by(client, name
 
 def test_a_search_without_matches_has_no_groups_and_no_warning(client, names):
     for by in "document", "source":
-        assert rows(client.query.get(names[0]).with_bm25("moon").with_group_by([by], 3, 2).with_additional(GROUP)) == []
+        assert (
+            groups(client.query.get(names[0]).with_bm25("moon").with_group_by([by], 3, 2).with_additional(GROUP)) == []
+        )
 
 
 @pytest.mark.since("1.39")
 def test_the_groups_of_a_hybrid_search_have_the_hits_without_the_keywords(client, names):
     query = client.query.get(names[0]).with_hybrid("tides", vector=[1.0, 0.0]).with_group_by(["source"], 3, 2)
 
-    groups = [row["_additional"]["group"] for row in rows(query.with_additional(GROUP))]
-
-    assert [hit["text"] for group in groups for hit in group["hits"]] == TEXTS
+    assert [hit["text"] for group in groups(query.with_additional(GROUP)) for hit in group["hits"]] == TEXTS
