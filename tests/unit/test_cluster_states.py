@@ -10,7 +10,7 @@ import pytest
 
 import weaviate
 from tests.unit.support import URL, Clock, answer
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateTimeoutError
 from weaviate.local import LocalTransport
 
 IDS = [str(UUID(int=number << 124)) for number in range(1, 9)]
@@ -441,6 +441,21 @@ def test_an_exact_delete_counts_what_a_request_without_a_response_has_deleted(ch
 
     assert (results["successful"], results["failed"], results["objects"]) == (len(deleted), 0, deleted)
     assert node.statuses() == ["new"] * len(changed)
+
+
+@pytest.mark.parametrize("exact", [False, True])
+def test_a_repeated_delete_outlasts_a_request_that_waits_forever_for_the_old_leader(exact):
+    node, timeouts = Node(3, factor=1), [WeaviateTimeoutError("timed out")]
+
+    def time_out_once(request):
+        if timeouts and request.method == "DELETE" and not json.loads(request.content)["dryRun"]:
+            raise timeouts.pop()
+
+    node.while_loading, node.loading_until = time_out_once, math.inf
+
+    results = node.client.batch.delete_objects("Note", OLD, all=True, exact=exact)["results"]
+
+    assert (results["successful"], timeouts, node.statuses()) == (3, [], [])
 
 
 def test_a_repeated_delete_says_that_it_cannot_count_what_a_request_without_a_response_has_deleted(caplog):

@@ -83,10 +83,16 @@ class Patience:
 
     With `needs_response`, the job waits for a restart only after its first successful response. If the program has set
     its own `Retry`, the job does not wait for a restart at all.
+
+    `retries_timeouts` is for a job whose requests the connection does not retry. Each is then sent again after one
+    timeout, because a request for a leader that has stopped may never get a response.
     """
 
-    def __init__(self, connection: BaseConnection, job: str, *, needs_response: bool = False) -> None:
+    def __init__(
+        self, connection: BaseConnection, job: str, *, needs_response: bool = False, retries_timeouts: bool = False
+    ) -> None:
         self._job = job
+        self._retries_timeouts = retries_timeouts
         self._clock = connection.clock
         self._login = connection.origin.login
         self._policy = connection.retry_policy
@@ -179,7 +185,8 @@ class Patience:
             if wait is not None:
                 yield Pause(wait)
                 return True
-        if rounds > _ROUNDS or not (may_be_restart(error) or isinstance(outage, Response)):
+        is_first_timeout = self._retries_timeouts and rounds == 1 and isinstance(error, WeaviateTimeoutError)
+        if rounds > _ROUNDS or not (may_be_restart(error) or isinstance(outage, Response) or is_first_timeout):
             return False
         return (yield from self._wait_until_ready(rounds, is_outage=outage is not None))
 

@@ -72,6 +72,9 @@ _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 _SLOW_SECONDS = 10.0
 """A connection that is lost after this many seconds counts as a timeout, because the items may have been stored."""
 
+_LOOK_UP_SECONDS = 10.0
+"""The time that the lookups for one request may take together, even if the read timeout is shorter."""
+
 _LATE_WAITS = 8
 """The time that references are held back after a timeout, as a multiple of the first retry delay: 16 s by default.
 
@@ -479,9 +482,9 @@ class Delivery:
     def _look_up(self, objects: list[Item]) -> Steps[None]:
         """Look up objects that a failed request may have stored. Mark each object that is found as stored.
 
-        All lookups together take at most one read timeout. Objects that were not looked up by then are sent again. If
-        several objects have the same uuid and any is not found, all objects with that uuid are sent again, so that the
-        last object wins.
+        All lookups together take at most one read timeout, or 10 s if that is longer. Objects that were not looked up
+        by then are sent again. If several objects have the same uuid and any is not found, all objects with that uuid
+        are sent again, so that the last object wins.
         """
         end = self._end_of_look_ups()
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)
@@ -489,7 +492,9 @@ class Delivery:
         self._mark_found([item for item in objects if item.key not in missing])
 
     def _end_of_look_ups(self) -> float:
-        return self._connection.clock() + min(self._connection.timeouts.read, self._seconds_left())
+        return self._connection.clock() + min(
+            max(self._connection.timeouts.read, _LOOK_UP_SECONDS), self._seconds_left()
+        )
 
     def _mark_found(self, items: Sequence[Item]) -> None:
         self._queue.late.arrived(items)

@@ -126,7 +126,7 @@ class Deletion:
         from weaviate.data.object_reader import WriteTargets
         from weaviate.search.thresholds import MOST_RESULTS
 
-        patience = Patience(self.connection, "the deletion", needs_response=not repeat)
+        patience = Patience(self.connection, "the deletion", needs_response=not repeat, retries_timeouts=True)
         # This request matches no object. It returns the server's limit, and raises for an unknown class or tenant.
         nothing = replace(self, where=no_object())
         answer = yield from patience.retry_flow(partial(nothing._request, dry_run=dry_run), self.class_name)
@@ -162,15 +162,14 @@ class Deletion:
         from weaviate._query.conditions import by_uuids
         from weaviate.gql.where import rest_where
 
-        attempts = 0
+        attempts: list[Flow[JsonObject]] = []
 
         def attempt() -> Flow[JsonObject]:
-            nonlocal attempts
-            attempts += 1
-            return self._delete_targets(targets, uuids, dry_run=dry_run)
+            attempts.append(self._delete_targets(targets, uuids, dry_run=dry_run))
+            return attempts[-1]
 
         answer = yield from targets.patience.retry_flow(attempt, self.class_name)
-        if attempts == 1 or dry_run or _count(answer, "matches") == len(uuids):
+        if len(attempts) == 1 or dry_run or _count(answer, "matches") == len(uuids):
             return answer
         # An object that no longer matched was either deleted, or changed by another program.
         remaining = replace(self, where=rest_where(by_uuids(uuids)), output="verbose")
@@ -310,7 +309,7 @@ class Deletion:
         """Repeat the deletion until no object matches, or until no match can be deleted. Return the totals."""
         deleted: list[JsonObject] = []
         number = 0
-        patience = Patience(self.connection, "the deletion")
+        patience = Patience(self.connection, "the deletion", retries_timeouts=True)
         deletion = self
         while True:
             answer = yield from patience.retry_flow(deletion._once_or_log, self.class_name)
