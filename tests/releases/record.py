@@ -44,6 +44,8 @@ def record(folder: Path, checkout: Path) -> None:
             shutil.copyfile(page, folder / "pages" / page.name)
     schema = shutil.copy(checkout / "examples" / "typed_library" / "library.schema.json", folder / "pages")
     codegen("classes", "--client", "--schema", schema, "--out", folder / "pages" / "library.py")
+    folder.joinpath("pages", "strict").mkdir(exist_ok=True)
+    codegen("classes", "--client", "--strict", "--schema", schema, "--out", folder / "pages" / "strict" / "library.py")
     with tempfile.TemporaryDirectory() as temporary:
         os.chdir(temporary)
         found = store()

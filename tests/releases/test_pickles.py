@@ -96,6 +96,8 @@ def test_an_export_batch_of_0_4_0_gives_its_table():
 
 def attributes(thing, path=""):
     """Yield the path of each attribute in the objects of ours that a thing has."""
+    if isinstance(thing, type):  # a pickle has only the name of a class
+        return
     if type(thing).__module__.startswith("weaviate.") and hasattr(thing, "__dict__"):
         for name, value in vars(thing).items():
             yield f"{path}.{name}"

@@ -97,7 +97,8 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
         monkeypatch.chdir(tmp_path_factory.mktemp(page.stem))
         with local_mode.serving({}) as url:
             if any(line.startswith("from library import") for _, code in blocks(page) for line in code):
-                monkeypatch.syspath_prepend(page.parent)
+                is_strict = "classes --strict" in page.read_text("utf-8")
+                monkeypatch.syspath_prepend(page.parent / "strict" if is_strict else page.parent)
                 monkeypatch.delitem(sys.modules, "library", raising=False)
                 with weaviate.Client(url) as client:
                     client.schema.create(str(page.with_name("library.schema.json")))
