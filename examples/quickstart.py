@@ -1,67 +1,171 @@
-"""Create a class, import a few objects, and ask for them: by a filter, and by a vector.
+"""A tour: generate typed classes, import a file, search it, and let a type checker find a typo.
 
-python examples/quickstart.py                          # a server inside this process, nothing to install
-python examples/quickstart.py http://localhost:8080    # a running Weaviate
+    python examples/quickstart.py                          # on a server inside this process
+    python examples/quickstart.py http://localhost:8080    # on a running Weaviate
+
+Each step prints its code, and then runs exactly that code. The tour works in a temporary folder. On a server, it
+creates one class, and deletes it at the end.
 """
 
 from __future__ import annotations
 
+import json
+import shutil
+import subprocess
 import sys
+import tempfile
+import textwrap
+from contextlib import chdir, redirect_stderr, redirect_stdout
+from importlib.util import find_spec
+from io import StringIO
+from pathlib import Path
+from typing import Any
+
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from weaviate.exceptions import WeaviateBaseError
 
-CLASS = "QuickstartArticle"
-ARTICLES = [
-    ({"title": "Tides of the North Sea", "wordCount": 1200}, [0.9, 0.1, 0.0]),
-    ({"title": "How coral reefs grow", "wordCount": 800}, [0.8, 0.3, 0.1]),
-    ({"title": "A history of bread", "wordCount": 2500}, [0.0, 0.2, 0.9]),
-]
+FILES = Path(__file__).resolve().with_name("tour")
+
+GENERATE = "weaviate-codegen classes --strict --schema schema.json --out library.py"
+
+STEPS = {
+    "Create the class, and import a CSV file": """
+        import library
+        import weaviate
+        from library import QuickstartArticle as Article
+
+        client = weaviate.Client(URL)
+        client.schema.apply(library)
+        result = client.batch.import_objects("articles.csv", Article)
+        print(f"{result.stored} rows stored, {len(result.failed)} failed")
+        """,
+    "Search with a filter. The result is a list of Article": """
+        long_reads = (Article.topic == "sea") & (Article.word_count > 1500)
+        query = client.query.get(Article).with_where(long_reads)
+        for article in query.with_sort(Article.word_count.desc()).do():
+            print(f"{article.title}: {article.word_count} words, {article.published:%B %Y}")
+        """,
+    "Search by keyword and by meaning together": """
+        sea_and_sky = [0.7, 0.7, 0.0]  # a toy embedding with three axes: sea, sky and food
+        hits = client.query.get(Article).with_hybrid("moon", vector=sea_and_sky).with_limit(3).do()
+        for hit in hits:
+            print(f"{hit.title} ({hit.topic})")
+        """,
+    "Run the same search with the strings and dicts of weaviate-client 3": """
+        search = client.query.get("QuickstartArticle", ["title"])
+        response = search.with_hybrid("moon", vector=sea_and_sky).with_limit(3).do()
+        for row in response["data"]["Get"]["QuickstartArticle"]:
+            print(row)
+        """,
+}
+
+TYPO = "print(hits[0].titel)"
+
+CHECKERS = {"ty": ["check", "--output-format", "concise"], "mypy": []}
+"""Type checkers with their arguments. ty comes first, because it needs only a second."""
+
+READ_NEXT = """
+Read next:
+  docs/guides/start-with-types.md   typed classes for your own schema
+  docs/guides/queries.md            filters, searches and sorting
+  docs/after-graphql.md             keep your code for weaviate-client 3 running"""
 
 
 def main(url: str) -> None:
-    """Run the tour on the server at `url`."""
-    with weaviate.Client(url) as client:
-        print(f"1. Connected to Weaviate {client.get_meta()['version']} ({url})")
+    """Run the tour on the server at `url`, and leave nothing behind."""
+    (definition,) = json.loads((FILES / "schema.json").read_text("utf-8"))["classes"]
+    with weaviate.Client(url) as client, tempfile.TemporaryDirectory() as folder, chdir(folder):
+        print(f"A tour of weaviate-typed on {describe(client, url)}")
+        make_room(client, definition)
+        shutil.copytree(FILES, folder, dirs_exist_ok=True)
+        sys.path.insert(0, folder)
+        try:
+            generate()
+            program = run_steps(url)
+        finally:
+            client.schema.delete_class(definition["class"])
+        find_typo(program)
+    print(READ_NEXT)
 
-        client.schema.delete_class(CLASS)
-        client.schema.create_class(
-            {
-                "class": CLASS,
-                "properties": [
-                    {"name": "title", "dataType": ["text"]},
-                    {"name": "wordCount", "dataType": ["int"]},
-                ],
-            }
-        )
-        print(f"2. Created the class {CLASS} with the properties title and wordCount")
 
-        with client.batch as batch:
-            for properties, vector in ARTICLES:
-                batch.add_data_object(properties, CLASS, vector=vector)
-        print(f"3. Imported {batch.snapshot().stored} objects, {batch.number_errors} failed")
+def describe(client: weaviate.Client, url: str) -> str:
+    if url == ":memory:":
+        return "a stand-in for Weaviate inside this process"
+    return f"Weaviate {client.get_meta()['version']} at {url}"
 
-        long_reads = (
-            client.query.get(CLASS, ["title", "wordCount"])
-            .with_where({"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000})
-            .with_sort({"path": ["title"], "order": "asc"})
-        )
-        print(f"4. Which have more than 1000 words?\n   {long_reads.build()}")
-        for row in long_reads.do()["data"]["Get"][CLASS]:
-            print(f"   -> {row['title']} ({row['wordCount']} words)")
 
-        about_the_sea = (
-            client.query.get(CLASS, ["title"])
-            .with_near_vector({"vector": [1.0, 0.2, 0.0]})
-            .with_limit(2)
-            .with_additional(["distance"])
-        )
-        print(f"5. Which two are nearest to the vector of 'the sea'?\n   {about_the_sea.build()}")
-        for row in about_the_sea.do()["data"]["Get"][CLASS]:
-            print(f"   -> {row['title']} (distance {row['_additional']['distance']:.4f})")
+def make_room(client: weaviate.Client, definition: dict[str, Any]) -> None:
+    """Delete the class that an interrupted tour left behind. Exit if another class has its name."""
+    name = definition["class"]
+    if not client.schema.exists(name):
+        return
+    if client.schema.get(name).get("description") != definition["description"]:
+        sys.exit(f"The tour needs the class name {name}, but the server has such a class. Run the tour without a URL.")
+    client.schema.delete_class(name)
 
-        client.schema.delete_class(CLASS)
-        print("6. Deleted the class again. Done.")
+
+def generate() -> None:
+    """Show the schema, and write its classes to `library.py`."""
+    print("\n1. Generate typed classes from a schema")
+    show_code("$ cat schema.json")
+    show_output(Path("schema.json").read_text("utf-8"))
+    show_code(f"$ {GENERATE}")
+    with redirect_stderr(StringIO()) as printed:
+        status = codegen(GENERATE.split()[1:])
+    show_output(printed.getvalue())
+    if status:
+        sys.exit(status)
+
+
+def run_steps(url: str) -> str:
+    """Show and run the steps in one namespace. Return them as one program."""
+    namespace: dict[str, Any] = {}
+    program = ""
+    try:
+        for number, (title, indented) in enumerate(STEPS.items(), 2):
+            code = textwrap.dedent(indented).lstrip().replace("URL", json.dumps(url, ensure_ascii=False))
+            print(f"\n{number}. {title}")
+            show_code(code)
+            with redirect_stdout(StringIO()) as printed:
+                exec(code, namespace)  # noqa: S102 - the code is from this file
+            show_output(printed.getvalue())
+            program += code
+    finally:
+        if "client" in namespace:
+            namespace["client"].close()
+    return program
+
+
+def find_typo(program: str) -> None:
+    """Add a line with a typo to the program, and show all that a type checker says about it."""
+    print(f"\n{len(STEPS) + 2}. Misspell a property. A type checker finds it without running the program")
+    checker = next(filter(find_spec, CHECKERS), None)
+    if checker is None:
+        show_code(TYPO)
+        print("   This step needs a type checker. Run `pip install ty`, and start the tour again.")
+        return
+    Path("tour.py").write_text(f"{program}{TYPO}\n", "utf-8")
+    command = [checker, *CHECKERS[checker], "tour.py"]
+    show_code(f"{TYPO}  # added to the code above, in tour.py\n$ {' '.join(command)}")
+    checked = subprocess.run([sys.executable, "-m", *command], capture_output=True, text=True, check=False)  # noqa: S603
+    show_output(checked.stdout + checked.stderr)
+
+
+def show_code(code: str) -> None:
+    print()
+    print(textwrap.indent(code.rstrip(), "     "))
+    print(flush=True)
+
+
+def show_output(text: str) -> None:
+    for line in text.splitlines():
+        print(f"   > {line}".rstrip())
 
 
 if __name__ == "__main__":
-    main(sys.argv[1] if len(sys.argv) > 1 else ":memory:")
+    try:
+        main(sys.argv[1] if len(sys.argv) > 1 else ":memory:")
+    except WeaviateBaseError as error:
+        sys.exit(f"The tour failed: {error}")

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests import local_mode
 from tests.docs.test_examples import blocks, shown_output
 
 pytestmark = pytest.mark.tools
@@ -15,11 +16,20 @@ ROOT = Path(__file__).parents[2]
 QUICKSTART = ROOT / "examples" / "quickstart.py"
 
 
+def tour(where):
+    return subprocess.run([sys.executable, QUICKSTART, where], capture_output=True, text=True, check=False)
+
+
 def story(where):
     """What the quickstart prints after its first line, which says where it runs."""
-    finished = subprocess.run([sys.executable, QUICKSTART, where], capture_output=True, text=True, check=False)
+    finished = tour(where)
     assert finished.returncode == 0, finished.stderr
-    return finished.stdout.split("\n", 1)[1]
+    return finished.stdout.split("\n", 1)[1].replace(where, "ADDRESS")
+
+
+def results(told):
+    """The lines that the code of the steps has printed."""
+    return [line.removeprefix("   > ") for line in told.splitlines() if line.startswith("   > ")]
 
 
 @pytest.fixture(scope="session")
@@ -32,8 +42,46 @@ def test_the_story_is_the_same_everywhere(address, told_in_memory):
     told = story(address)
 
     assert told == told_in_memory
-    assert "Imported 3 objects, 0 failed" in told
-    assert "-> A history of bread (2500 words)\n   -> Tides of the North Sea (1200 words)" in told
+    assert "36 rows stored, 0 failed" in results(told)
+    assert "> Mapping the Gulf Stream: 2600 words, July 2022\n   > The long journey of the eel: 2100 words" in told
+    assert {"How the moon moves the ocean (sea)", "{'title': 'How the moon moves the ocean'}"} < set(results(told))
+
+
+@pytest.mark.smoke
+def test_a_type_checker_finds_the_typo_of_the_tour_and_nothing_else(told_in_memory):
+    (error,) = (line for line in results(told_in_memory) if "error" in line or "warning" in line)
+
+    assert error.startswith("tour.py:")
+    assert "titel" in error
+
+
+def test_the_tour_leaves_a_server_as_it_was():
+    with local_mode.serving({}) as url, weaviate.Client(url) as client:
+        client.data_object.create({"title": "Mine"}, "Article")
+        before = client.schema.get(), client.data_object.get(class_name="Article")
+
+        story(url)
+
+        assert (client.schema.get(), client.data_object.get(class_name="Article")) == before
+
+
+def test_the_tour_replaces_the_class_of_an_interrupted_tour(told_in_memory):
+    with local_mode.serving({}) as url, weaviate.Client(url) as client:
+        client.schema.create(str(ROOT / "examples" / "tour" / "schema.json"))
+        client.data_object.create({"title": "Left over", "topic": "sea", "wordCount": 9000}, "QuickstartArticle")
+
+        assert story(url) == told_in_memory
+
+
+def test_the_tour_spares_another_class_of_the_same_name():
+    with local_mode.serving({}) as url, weaviate.Client(url) as client:
+        uuid = client.data_object.create({"title": "Mine"}, "QuickstartArticle")
+
+        finished = tour(url)
+
+        assert finished.returncode == 1
+        assert "needs the class name QuickstartArticle" in finished.stderr
+        assert client.data_object.exists(uuid, "QuickstartArticle")
 
 
 @pytest.mark.not_for("file", "reopened", reason="the README takes a URL or :memory:")
