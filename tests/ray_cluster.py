@@ -21,6 +21,10 @@ SETTINGS = {
     "RAY_USAGE_STATS_ENABLED": "0",
     "RAY_worker_niceness": "0",  # with the default of 15, workers get no turn beside other tests
     "RAY_enable_export_api_write": "1",  # the logs get what dashboards show
+    # Room for a busy machine.
+    "RAY_agent_register_timeout_ms": "600000",
+    "RAY_health_check_failure_threshold": "60",
+    "RAY_worker_register_timeout_seconds": "600",
 }
 
 
@@ -35,6 +39,19 @@ def running(memory: int = 100 * 2**20) -> Iterator[Path]:
         environ.setattr("ray._private.ray_constants.ENABLE_RAY_CLUSTER", False)  # the same for this process
         environ.setattr("ray._private.services.get_node", partial(wait_for_node, ray._private.services.get_node))
         try:
+            start(memory, folder)
+            ray.data.DataContext.get_current().enable_progress_bars = False
+            yield Path(folder)
+        finally:
+            ray.shutdown()
+
+
+def start(memory: int, folder: str) -> None:
+    """Start the cluster, in up to three attempts. A node ends if its agents, which are Python programs, start slowly."""
+    import ray
+
+    for attempts_left in (2, 1, 0):
+        try:
             ray.init(
                 num_cpus=2,
                 include_dashboard=False,
@@ -43,9 +60,10 @@ def running(memory: int = 100 * 2**20) -> Iterator[Path]:
                 log_to_driver=False,
                 _temp_dir=folder,
             )
-            ray.data.DataContext.get_current().enable_progress_bars = False
-            yield Path(folder)
-        finally:
+            break
+        except Exception as error:
+            if not attempts_left or "timed out during startup" not in str(error):
+                raise
             ray.shutdown()
 
 

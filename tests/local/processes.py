@@ -59,4 +59,4 @@ def serving(*arguments: str, env: Mapping[str, str] | None = None) -> Iterator[S
 
 def run(*arguments: str, env: Mapping[str, str] | None = None) -> subprocess.CompletedProcess[str]:
     """Run the command until it ends by itself."""
-    return subprocess.run(command(*arguments), capture_output=True, env=environment(env), text=True, timeout=30)
+    return subprocess.run(command(*arguments), capture_output=True, env=environment(env), text=True, timeout=120)

@@ -50,7 +50,7 @@ def test_signals_stop_it(number: int, tmp_path: Path) -> None:
         exchange_with(served.url)("POST", "/v1/schema", {"class": "Article"})
         served.process.send_signal(number)
 
-        assert served.process.wait(timeout=20) == 0
+        assert served.process.wait(timeout=60) == 0
         assert served.where == f"in {path}"
         assert sorted(each.name for each in tmp_path.iterdir()) == ["library.db"]
 

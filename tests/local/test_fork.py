@@ -43,7 +43,7 @@ def run_and_kill(program: str, path: Path) -> str:
         env=environment(),
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=300,
     )
     assert done.returncode == -signal.SIGKILL, done.stderr
     return done.stdout

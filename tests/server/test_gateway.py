@@ -136,7 +136,7 @@ def test_a_gateway_without_a_server_says_so_and_ends_cleanly(number: int) -> Non
         response = httpx.get(f"{url}/v1/meta")
         process.send_signal(number)
 
-        assert process.wait(timeout=20) == 0
+        assert process.wait(timeout=60) == 0
     assert response.status_code == 502
     assert f"can't connect to {upstream}" in response.json()["error"][0]["message"]
 

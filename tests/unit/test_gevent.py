@@ -78,7 +78,7 @@ def test_after_a_late_patch(program, output):
     pytest.importorskip("gevent")
 
     done = subprocess.run(
-        [sys.executable, "-c", PRELOADED + program], capture_output=True, text=True, timeout=60, check=False
+        [sys.executable, "-c", PRELOADED + program], capture_output=True, text=True, timeout=300, check=False
     )
 
     assert done.stdout.split() == output.split(), done.stderr

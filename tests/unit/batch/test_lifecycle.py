@@ -79,7 +79,7 @@ except KeyboardInterrupt:
         while not batches(server):
             assert process.poll() is None
         process.send_signal(signal.SIGINT)
-        output, errors = process.communicate(timeout=20)  # the client's own timeout is 60 s
+        output, errors = process.communicate(timeout=50)  # the client's own timeout is 60 s
 
     assert process.returncode == 0, errors
     added, failed, pending, sent = map(int, output.split())
@@ -115,7 +115,7 @@ def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
         while not batches(server):
             assert process.poll() is None
         press_ctrl_c(process)
-        output, errors = process.communicate(timeout=20)  # the client's own timeout is 60 s
+        output, errors = process.communicate(timeout=50)  # the client's own timeout is 60 s
 
     assert (output, errors) == ("5 5 10\ninterrupted\n", "")
 
@@ -124,7 +124,7 @@ def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
 def test_items_that_an_asyncio_program_did_not_flush_are_logged():
     with server_of(stored) as server:
         process = python(ASYNCIO.replace("BLOCK", 'await client.batch.add_data_object({}, "Article")'), server)
-        _, errors = process.communicate(timeout=20)
+        _, errors = process.communicate(timeout=50)
 
     assert "1 item(s) of a batch were not stored before the" in errors
 
@@ -134,7 +134,7 @@ def test_items_that_an_asyncio_program_did_not_flush_are_logged():
 def test_queued_items_are_sent_when_the_program_ends(workers):
     with server_of(stored) as server:
         process = python(f"client.batch.configure(20, dynamic=False, num_workers={workers})\nadd(30)", server)
-        _, errors = process.communicate(timeout=20)
+        _, errors = process.communicate(timeout=50)
 
     assert (process.returncode, errors) == (0, "")
     assert sorted(exchange.body.count(b'"id"') for exchange in batches(server)) == [10, 20]
@@ -152,7 +152,7 @@ def test_queued_items_are_sent_when_the_program_ends(workers):
 def test_items_that_are_lost_at_the_end_are_logged(program, when):
     with server_of(silence) as server:
         process = python(program, server)
-        _, errors = process.communicate(timeout=20)
+        _, errors = process.communicate(timeout=50)
 
     assert f"30 item(s) of a batch were not stored {when}" in errors
 
@@ -173,7 +173,7 @@ called.wait()
 """
     with server_of(stored) as server:
         process = python(program, server)
-        _, errors = process.communicate(timeout=20)
+        _, errors = process.communicate(timeout=50)
 
     assert process.returncode == 0
     assert "1 item(s) of a batch were not stored before the program ended" in errors
@@ -183,7 +183,7 @@ called.wait()
 def test_items_that_the_server_rejects_at_the_end_are_logged():
     with server_of(respond(b"{}", 422)) as server:
         process = python("add(3)", server)
-        _, errors = process.communicate(timeout=20)
+        _, errors = process.communicate(timeout=50)
 
     assert "3 item(s) of a batch were not stored before the program ended" in errors
 
@@ -199,7 +199,7 @@ for client in clients:
     with server_of(stored) as server:
         processes = [python(program, server) for _ in range(4)]
         try:
-            codes = [process.wait(60) for process in processes]
+            codes = [process.wait(300) for process in processes]
         finally:
             for process in processes:
                 process.kill()
@@ -248,7 +248,7 @@ client.batch.shutdown()
 """
     with server_of(stored) as server:
         process = python(program, server)
-        output, errors = process.communicate(timeout=30)
+        output, errors = process.communicate(timeout=50)
 
     assert process.returncode == 0, errors
     assert output.split("\n")[:2] == ["child 13", "parent 25"]
