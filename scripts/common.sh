@@ -1,8 +1,9 @@
 # Sourced by the other scripts: goes to the root of the checkout, sees to .venv, and puts its commands first.
+# A script that needs few tools sets `packages=test` first.
 # shellcheck shell=bash
 set -euo pipefail
 CDPATH='' cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
-scripts/install
+scripts/install "${packages:-dev}"
 # Without cached bytecode, each process would compile the sources and the tests again.
 unset PYTHONPATH PYTHONHOME PYTHONDONTWRITEBYTECODE
 export PATH=$PWD/.venv/bin:$PATH
@@ -17,4 +18,11 @@ step() {
         exit 1
     }
     printf '==> %s: %d s\n' "$title" $((SECONDS - started))
+}
+
+# check_style [--check]: formats the code, or only says what it would format. Then runs ruff and import-linter.
+check_style() {
+    step "ruff format" ruff format "$@" .
+    step "ruff check" ruff check .
+    step "layers" lint-imports --no-cache --no-logo
 }

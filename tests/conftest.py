@@ -1,8 +1,8 @@
 """Fixtures for all tests: real servers by version, and the wheel of this checkout.
 
 `server(NEWEST)` starts a server, or returns the one that is running. `weaviate_server` runs a test once for each version;
-the marks `since("1.30")` and `only("1.24", "1.39")` choose versions. A version without a binary skips its tests, or
-fails them if `WEAVIATE_REQUIRE_SERVERS` lists it, as in `WEAVIATE_REQUIRE_SERVERS=1.24,1.30,1.39,newest`.
+the marks `since("1.30")` and `only("1.24", "1.39")` choose versions. The tests of a version without a binary are left
+out. The run fails instead if `WEAVIATE_REQUIRE_SERVERS` lists that version, as in `1.24,1.30,1.39,newest`.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ import compileall
 import gc
 import os
 import signal
-import subprocess
 import sys
 import zipfile
 from collections import Counter
@@ -20,14 +19,14 @@ from typing import TYPE_CHECKING, Protocol
 
 import pytest
 
-from tests import ray_cluster, servers
+from tests import parts, ray_cluster, servers
+from tests.shared_work import build_once
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping
 
 ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").replace("newest", servers.NEWEST).split(",")
-QUICK_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
 RUNNING = pytest.StashKey[dict[tuple[str, frozenset[tuple[str, str]]], servers.Server]]()
 SETTINGS_OF_BACK_ENDS = ({}, {"DISABLE_GRAPHQL": "true"}, servers.CLOUD_SETTINGS)
 LONG_FOLDERS = ("server", "docs", "packaging", "typing", "releases", "codegen", "search", "gateway", "local")
@@ -38,15 +37,24 @@ class ServerFactory(Protocol):
 
 
 @pytest.fixture(scope="session")
-def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerFactory]:
+def cached_release() -> Callable[[str], str]:
+    """Find the release of a version in the cache, such as "1.39.0" for "1.39". Every real server begins here."""
+
+    def find(version: str) -> str:
+        return servers.newest_release(version) or pytest.skip(f"server {version}: no binary")
+
+    return find
+
+
+@pytest.fixture(scope="session")
+def server(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, cached_release: Callable[[str], str]
+) -> Iterator[ServerFactory]:
     """Start servers by version and settings. Tests of a file that ask for the same settings share a server."""
     running = request.config.stash[RUNNING]
 
     def get(version: str, env: Mapping[str, str] | None = None) -> servers.Server:
-        if request.config.option.quick:
-            pytest.skip("--quick starts no real server")
-        if servers.newest_release(version) is None:
-            (pytest.fail if version in REQUIRED else pytest.skip)(f"server {version}: no binary")
+        cached_release(version)
         key = version, frozenset((env or {}).items())
         if key not in running:
             running[key] = servers.start(version, tmp_path_factory.mktemp(f"server-{version}-"), env)
@@ -80,24 +88,23 @@ def weaviate_url(weaviate_server: servers.Server) -> str:
 
 
 @pytest.fixture(scope="session")
-def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The wheel of this checkout, as `python -m build` makes it."""
-    folder = tmp_path_factory.mktemp("wheel")
-    command = [sys.executable, "-m", "build", "--wheel", "--no-isolation", "--outdir", str(folder), str(ROOT)]
-    built = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    if built.returncode:
-        pytest.fail(f"the wheel could not be built:\n{built.stdout}", pytrace=False)
-    return next(folder.glob("*.whl"))
+def shared_folder(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A temporary folder that all processes of this run share."""
+    folder = tmp_path_factory.getbasetemp()
+    return folder.parent if hasattr(request.config, "workerinput") else folder
 
 
 @pytest.fixture(scope="session")
-def beside_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def wheel(shared_folder: Path) -> Path:
+    """The wheel of this checkout, as `python -m build` makes it."""
+    return build_once(shared_folder / "wheel", ROOT, "build", "--wheel", "--no-isolation", "--outdir")
+
+
+@pytest.fixture(scope="session")
+def beside_wheel(shared_folder: Path) -> Path:
     """The wheel that is imported as `weaviate_typed`."""
-    folder = tmp_path_factory.mktemp("beside-wheel")
-    command = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
-    built = subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
-    assert built.returncode == 0, built.stderr
-    return next(folder.glob("*.whl"))
+    command = ("hatchling", "build", "--target", "wheel", "--directory")
+    return build_once(shared_folder / "beside-wheel", ROOT / "beside", *command)
 
 
 @pytest.fixture(scope="session")
@@ -110,10 +117,8 @@ def unpacked_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Pat
 
 
 @pytest.fixture(scope="module")  # other files must not depend on whether a cluster runs in their process
-def ray_logs(request: pytest.FixtureRequest) -> Iterator[Path]:
+def ray_logs() -> Iterator[Path]:
     """Start a Ray cluster, and return the folder with its logs."""
-    if request.config.option.quick:
-        pytest.skip("--quick starts no Ray cluster")
     pytest.importorskip("ray")
     with ray_cluster.running() as logs:
         yield logs
@@ -130,11 +135,24 @@ def versions_for(test: pytest.Item) -> list[str]:
     return versions
 
 
+def without_binary(versions: Iterable[str]) -> list[str]:
+    return [version for version in versions if servers.newest_release(version) is None]
+
+
+def how_to_get(missing: list[str]) -> str:
+    """Return the end of a sentence about versions that have no binary."""
+    return (
+        f'Weaviate {", ".join(missing)} (no binary). To get the binaries, see "Servers for tests" in CONTRIBUTING.md.'
+    )
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--quick", action="store_true", help="leave out other tools, real servers, random and slow tests")
+    parser.addoption("--part", choices=("short", "long"), help="run one part of the tests; see tests/parts.py")
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    if missing := without_binary(filter(None, REQUIRED)):
+        raise pytest.UsageError(f"WEAVIATE_REQUIRE_SERVERS requires {how_to_get(missing)}")
     config.stash[RUNNING] = {}
     gc.set_threshold(50_000)  # with the default of Python 3.11, collections take a tenth of the time
     # Shells let background jobs ignore Ctrl-C, and the programs that tests interrupt would inherit that.
@@ -150,7 +168,7 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> Iterator[None]:
     Tests on real servers mostly wait: 3 s for the election at each start, and 50 ms for each change of the schema.
     """
     cores = yield
-    if config.option.quick:
+    if config.option.part == "short":
         return cores
     return cores + (3 if any(map(servers.newest_release, servers.VERSIONS)) else 1)
 
@@ -183,9 +201,11 @@ def pytest_collection() -> Iterator[None]:
 
 @pytest.hookimpl(trylast=True)  # hypothesis marks its tests first
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if config.option.quick:
-        items[:] = [item for item in items if is_quick(item)]
-    elif hasattr(config, "workerinput"):
+    missing = without_binary(servers.VERSIONS)
+    items[:] = [item for item in items if parts.version_needed(item) not in missing]
+    if config.option.part:
+        items[:] = [item for item in items if parts.is_short(item) == (config.option.part == "short")]
+    if hasattr(config, "workerinput"):
         items.sort(key=place_in_queue)
 
 
@@ -196,19 +216,9 @@ def place_in_queue(test: pytest.Item) -> int:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Save a quick run the import of Ray and of the tools for packaging."""
-    return (config.option.quick and collection_path.name in {"packaging", "test_ray.py"}) or None
-
-
-def is_quick(test: pytest.Item) -> bool:
-    is_marked = any(mark.name in {"hypothesis", "slow", "tools"} for mark in test.iter_markers())
-    needs_wheel = "wheel" in test.fixturenames
-    return back_end_of(test) in QUICK_BACK_ENDS and not is_marked and not needs_wheel
-
-
-def back_end_of(test: pytest.Item) -> str:
-    parameters = test.callspec.params if hasattr(test, "callspec") else {}
-    return parameters.get("back_end") or parameters.get("weaviate_server") or ""
+    """Keep the short part from importing packages that `scripts/test` does not install."""
+    is_test_file = collection_path.match("test_*.py")
+    return (config.option.part == "short" and is_test_file and parts.imports_a_large_package(collection_path)) or None
 
 
 def pytest_make_parametrize_id(val: object, argname: str) -> str | None:
@@ -225,7 +235,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
     """Note the back end in the report, which reaches the main process. Show the end of the servers' logs with a failed test."""
     report = yield
-    report.back_end = back_end_of(item)
+    report.back_end = parts.back_end_of(item)
     if report.failed:
         for server in item.config.stash[RUNNING].values():
             if server.version in item.nodeid:
@@ -236,12 +246,12 @@ def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
 
 @pytest.hookimpl(trylast=True)
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Say how many tests ran on each server version and on local mode, and which versions had no binary."""
-    skipped = " ".join(str(each.longrepr) for each in terminalreporter.getreports("skipped"))
-    for version in servers.VERSIONS:
-        if f"server {version}: no binary" in skipped:
-            terminalreporter.write_line(f"server {version}: skipped, no binary in {servers.DEFAULT_BINARY_PATH}")
+    """Say how many tests ran on each server version and on local mode, and which tests were left out."""
     reports = [*terminalreporter.getreports("passed"), *terminalreporter.getreports("failed")]
     counts = Counter(each.back_end for each in reports if each.when == "call" and getattr(each, "back_end", ""))
     for back_end, count in sorted(counts.items()):
         terminalreporter.write_line(f"{back_end}: {count} run")
+    if terminalreporter.config.option.part == "short":
+        terminalreporter.write_line("This was the short part. `scripts/test --all` runs the long tests too.")
+    if missing := without_binary(servers.VERSIONS):
+        terminalreporter.write_line(f"Left out: the tests on {how_to_get(missing)}")

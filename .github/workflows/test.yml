@@ -18,7 +18,7 @@ jobs:
   everything:
     name: Linux with servers, Python ${{ matrix.python }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -59,6 +59,7 @@ jobs:
               database.ensure_weaviate_binary_exists()
           SOURCE
       - run: scripts/test
+      - run: scripts/test --long
 
   unit:
     name: Unit tests on ${{ matrix.system }}

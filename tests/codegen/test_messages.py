@@ -302,6 +302,7 @@ REQUESTS = {
 }
 
 
+@pytest.mark.starts_server("1.39")
 def test_a_real_server_answers_as_described(server):
     url = server("1.39").url
     with weaviate.Client(url) as client:

@@ -6,10 +6,11 @@ import pytest
 
 from benchmarks import harness, recorded_runs
 
+pytestmark = pytest.mark.large_package
+
 ROWS = [["import", "ours", "20.5"], ["import", "v4", "3000.25"], ["count", "ours", "1"]]
 
 
-@pytest.mark.slow
 def test_a_recorded_table_is_drawn_with_the_names_of_the_clients(tmp_path, monkeypatch):
     monkeypatch.setenv("BENCH_RECORD", str(tmp_path / "run.json"))
 
@@ -25,7 +26,6 @@ def test_a_recorded_table_is_drawn_with_the_names_of_the_clients(tmp_path, monke
 
 
 @pytest.mark.parametrize("path", sorted(recorded_runs.ROOT.glob("docs/images/benchmark-*.svg")), ids=lambda p: p.stem)
-@pytest.mark.slow
 def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
     run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{path.stem.partition('-')[2]}.json").read_text())
 

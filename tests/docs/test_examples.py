@@ -57,6 +57,11 @@ def shown_output(code):
         below_print = "print(" in line or bool(match and below_print)
 
 
+def with_marks(page):
+    """A page as a parameter of a test, with a mark if its examples start a Ray cluster."""
+    return pytest.param(page, marks=[pytest.mark.tools] if "import ray" in page.read_text() else [])
+
+
 @pytest.fixture
 def local_server():
     with local_mode.serving({}) as url:
@@ -66,7 +71,7 @@ def local_server():
 @pytest.mark.filterwarnings(
     "ignore:.* not stored", "ignore::DeprecationWarning", "ignore:The maximum number of concurrent"
 )
-@pytest.mark.parametrize("page", [page for page in PAGES if any(blocks(page))], ids=lambda path: path.name)
+@pytest.mark.parametrize("page", [with_marks(page) for page in PAGES if any(blocks(page))], ids=lambda path: path.name)
 def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, tmp_path, monkeypatch, capsys, caplog):
     caplog.set_level(logging.WARNING, "weaviate")  # a page may change it, and the fixture resets it
     monkeypatch.chdir(tmp_path)

@@ -94,10 +94,14 @@ def test_the_advice_for_a_file_leads_to_typed_classes(tmp_path, monkeypatch, cap
     assert "class Article(" in Path("library.py").read_text()
 
 
-def test_the_site_is_built_with_the_versions_that_the_tests_use():
-    pins = {
-        name: {line for line in (ROOT / f"scripts/requirements/{name}.txt").read_text().splitlines() if "==" in line}
-        for name in ("docs", "dev", "runtime")
-    }
+def pins(name):
+    return {line for line in (ROOT / f"scripts/requirements/{name}.txt").read_text().splitlines() if "==" in line}
 
-    assert pins["runtime"] < pins["docs"] < pins["runtime"] | pins["dev"]
+
+def test_the_site_is_built_with_the_versions_that_the_tests_use():
+    assert pins("runtime") < pins("docs") < pins("runtime") | pins("dev")
+
+
+def test_the_tour_and_the_short_tests_use_the_same_versions_as_all_tests():
+    assert pins("runtime") < pins("quickstart") < pins("runtime") | pins("test")
+    assert pins("test") < pins("dev")

@@ -21,7 +21,7 @@ import weaviate
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
-pytestmark = pytest.mark.tools
+pytestmark = [pytest.mark.tools, pytest.mark.large_package]
 
 ROOT = Path(__file__).parents[2]
 MODULES = [
@@ -33,6 +33,9 @@ MODULES = [
 ]
 INTERNAL = (Connection, TypedProperty)
 """Programs don't call the methods of these classes."""
+
+PATIENCE = 600_000
+"""Milliseconds to wait for the browser. Playwright's 30 s are too short for a busy machine."""
 
 
 @pytest.fixture(scope="module")
@@ -129,14 +132,21 @@ def browser():
     if chromium is None:
         pytest.skip("no chromium on PATH")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
+        browser = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"], timeout=PATIENCE)
         yield browser
         browser.close()
 
 
+def open_page(browser, **options):
+    """Open a page in a context of its own."""
+    page = browser.new_page(**options)
+    page.set_default_timeout(PATIENCE)
+    return page
+
+
 def test_every_page_fits_a_phone_and_needs_no_other_host(site, url, browser):
     pages = sorted(path.relative_to(site).as_posix() for path in site.rglob("*.html"))
-    page = browser.new_page(viewport={"width": 390, "height": 800})
+    page = open_page(browser, viewport={"width": 390, "height": 800})
     messages, requests, too_wide = [], [], []
     page.on("console", lambda message: messages.append(message.text))
     page.on("pageerror", lambda error: messages.append(str(error)))
@@ -158,7 +168,7 @@ def test_dark_mode_changes_text_and_diagrams(url, browser):
     color = "selector => getComputedStyle(document.querySelector(selector)).color"
     shown = {}
     for scheme in ("light", "dark"):
-        page = browser.new_page(color_scheme=scheme)
+        page = open_page(browser, color_scheme=scheme)
         page.goto(url + "how-it-works.html")
         page.wait_for_selector(".mermaid svg .nodeLabel")
         shown[scheme] = {page.evaluate(color, "article p"), page.evaluate(color, ".mermaid .nodeLabel")}
@@ -168,7 +178,7 @@ def test_dark_mode_changes_text_and_diagrams(url, browser):
 
 
 def test_search_finds_a_method(url, browser):
-    page = browser.new_page()
+    page = open_page(browser)
 
     page.goto(url)
     page.fill("input[name=q]", "with_near_vector")
@@ -182,8 +192,7 @@ def test_search_finds_a_method(url, browser):
 
 
 def test_code_is_copied_without_prompts_and_output(url, browser):
-    context = browser.new_context(permissions=["clipboard-read", "clipboard-write"])
-    page = context.new_page()
+    page = open_page(browser, permissions=["clipboard-read", "clipboard-write"])
     page.goto(url + "reference/util.html")
 
     example = page.locator("div.highlight", has_text="generate_uuid5").first
@@ -191,5 +200,5 @@ def test_code_is_copied_without_prompts_and_output(url, browser):
     example.locator("button.copybtn").click()
     copied = page.evaluate("navigator.clipboard.readText()")
 
-    context.close()
+    page.close()
     assert copied.strip() == 'from weaviate.util import generate_uuid5\ngenerate_uuid5("ab")'

@@ -5,6 +5,8 @@ import pytest
 from tests import local_mode
 from tests.docs.test_examples import ROOT, blocks, shown_output
 
+pytestmark = pytest.mark.large_package
+
 
 @pytest.mark.filterwarnings("ignore")
 def test_the_spark_example_runs(tmp_path, monkeypatch, capsys):

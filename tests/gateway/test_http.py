@@ -77,6 +77,7 @@ def send(port, method, target, body=None, headers=KEY):
         return response, json.loads(response.read())
 
 
+@pytest.mark.smoke
 def test_a_request_arrives_as_it_was_sent(port):
     target = "/v1/objects/A%2FB?tenant=J%C3%BCrgen"
 

@@ -23,7 +23,7 @@ def comparable(answer):
 
 
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
-@pytest.mark.slow
+@pytest.mark.stress
 def test_both_apis_give_equal_answers():
     recorded = [query for query, *_ in orjson.loads(gzip.decompress(RECORDINGS.read_bytes()))]
     queries = [query for query in recorded if WITH_MODULES not in query]

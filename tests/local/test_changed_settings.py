@@ -34,6 +34,7 @@ def compared(name, found):
 
 
 @pytest.mark.parametrize("name", CLASSES)
+@pytest.mark.exhaustive
 def test_each_change_has_the_outcome_that_it_has_on_servers(name, recorded):
     server = LocalTransport(production_schema="dynamic" in name or "module" in name)
 

@@ -11,6 +11,8 @@ import weaviate
 from tests.local.processes import run, serving
 from weaviate.local import ModelVectorizer
 
+pytestmark = pytest.mark.large_package
+
 WORDS = {"[UNK]": (0, 0), "sea": (3, 0), "ocean": (3, 1), "bread": (0, 4)}
 TOKENIZER = {
     "version": "1.0",

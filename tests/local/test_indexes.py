@@ -73,6 +73,7 @@ DATES = [
     ],
 )
 @pytest.mark.parametrize("missing", [[], [None]], ids=["all", "some"])
+@pytest.mark.stress
 def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, missing, order, monkeypatch):
     monkeypatch.setattr("weaviate.local.storage.partition.SAMPLE_STEP", 3)
     draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [*missing, *ascending], {}

@@ -173,6 +173,7 @@ def test_errors_have_the_new_name(python, program, hint):
 
 
 @pytest.mark.parametrize("target", ["sdist", "wheel:editable"])
+@pytest.mark.tools
 def test_builds_that_would_be_empty_are_refused(tmp_path, target):
     command = [sys.executable, "-m", "hatchling", "build", "--target", target, "--directory", tmp_path]
 

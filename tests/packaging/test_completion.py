@@ -10,6 +10,8 @@ import jedi
 import pytest
 from weaviate_codegen.cli import main as codegen
 
+pytestmark = pytest.mark.large_package
+
 ROOT = Path(__file__).parents[2]
 PROGRAM = """\
 import weaviate

@@ -6,9 +6,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 
 
+@pytest.mark.tools
 def test_uv_does_not_bypass_the_index_of_a_quiet_pip(tmp_path):
     (tmp_path / "scripts" / "requirements").mkdir(parents=True)
     (tmp_path / "scripts" / "requirements" / "v3.txt").write_text("attrs==26.1.0\n")

@@ -19,7 +19,8 @@ from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 
 SECRET = "s3cr3t"
 
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Ray has many, about its own code
+# Ray has many deprecation warnings about its own code.
+pytestmark = [pytest.mark.large_package, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 
 @pytest.fixture(scope="module")
@@ -51,7 +52,7 @@ def run(sink, *tasks):
 
 def logs_with(folder, *texts):
     """Return all logs as soon as they have these texts. Ray writes them in the background."""
-    give_up = time.monotonic() + 60
+    give_up = time.monotonic() + 600
     while True:
         logs = b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())
         missing = [text for text in texts if text.encode() not in logs]

@@ -31,6 +31,7 @@ def test_there_are_many_mistakes():
     assert len(marked()) >= 20
 
 
+@pytest.mark.tools
 def test_mypy_reports_every_mistake():
     pytest.importorskip("mypy")
 
@@ -38,6 +39,7 @@ def test_mypy_reports_every_mistake():
     assert found == marked()
 
 
+@pytest.mark.tools
 def test_basedpyright_reports_every_mistake():
     printed = output("basedpyright", "--outputjson", "--pythonpath", sys.executable, str(MISTAKES))
 
@@ -46,6 +48,7 @@ def test_basedpyright_reports_every_mistake():
 
 
 @pytest.mark.parametrize("stub", sorted(ROOT.glob("tests/releases/*/library.pyi")), ids=lambda path: path.parent.name)
+@pytest.mark.tools
 def test_every_name_that_a_released_stub_uses_resolves(stub, tmp_path):
     """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
     pytest.importorskip("mypy")

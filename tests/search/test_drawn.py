@@ -25,6 +25,7 @@ def test_answers_of_a_server_are_those_of_plain_python(weaviate_server):
     assert_no_findings(exploration)
 
 
+@pytest.mark.stress
 def test_answers_of_local_mode_are_those_of_plain_python():
     exploration = Exploration(None, Abilities(LOCAL_VERSION))
 
@@ -33,6 +34,7 @@ def test_answers_of_local_mode_are_those_of_plain_python():
     assert_no_findings(exploration)
 
 
+@pytest.mark.stress
 def test_exact_calls_of_local_mode_are_those_of_plain_python():
     exploration = Exploration(None, Abilities(LOCAL_VERSION, mostly_exact=True))
 

@@ -101,7 +101,7 @@ def back_ends_for(metafunc: pytest.Metafunc) -> Iterator[str]:
     """Yield the back ends of the versions that a test admits."""
     test, has_client = metafunc.definition, "connect" in metafunc.fixturenames
     versions = versions_for(test)
-    is_long = test.get_closest_marker("slow") or hasattr(metafunc.function, "hypothesis")
+    is_long = test.get_closest_marker("stress") or hasattr(metafunc.function, "hypothesis")
     yield from (each for each in versions if not (is_long and each == "1.39" and NEWEST in versions))
     if versions and versions[-1] >= "1.39":
         yield f"{versions[-1]}_without_graphql"
@@ -138,12 +138,15 @@ def local_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[local_mo
 
 
 @pytest.fixture(scope="session")
-def url_with(back_end: BackEnd, server: ServerFactory, local_servers: local_mode.HttpServers) -> UrlWith:
+def url_with(back_end: BackEnd, request: pytest.FixtureRequest, local_servers: local_mode.HttpServers) -> UrlWith:
     """The URL of a server with these settings in its environment, shared by all tests that ask for the same."""
     if back_end.server in local_mode.IN_PROCESS:
         pytest.fail("local mode inside the process has no URL and no environment: take connect", pytrace=False)
     if back_end.is_local:
         return lambda env: local_servers.url({**back_end.env, **env})
+    server: ServerFactory = request.getfixturevalue(
+        "server"
+    )  # as an argument, it would mark local mode as a real server
     return lambda env: server(back_end.version, env={**back_end.env, **env}).url
 
 

@@ -47,6 +47,7 @@ def test_a_file_is_equal_after_a_copy_to_a_server_and_back(target: Server, tmp_p
         assert new == old
 
 
+@pytest.mark.starts_server("1.39")
 def test_hashes_of_blobs_are_not_copied(server: ServerFactory, capsys: pytest.CaptureFixture[str]) -> None:
     """The target would take a hash for a blob, and store the hash of it."""
     source, target = server("1.39").url, server("1.39", {"DISABLE_GRAPHQL": "true"}).url

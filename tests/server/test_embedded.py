@@ -18,10 +18,9 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.tools
 
 
-def test_data_is_there_after_a_restart(tmp_path: Path) -> None:
-    release = servers.newest_release("1.39")
-    if release is None:
-        pytest.skip("server 1.39: no binary")
+@pytest.mark.starts_server("1.39")
+def test_data_is_there_after_a_restart(tmp_path: Path, cached_release) -> None:
+    release = cached_release("1.39")
     options = servers.options(release, tmp_path)
 
     with weaviate.Client(embedded_options=options) as client:
@@ -36,10 +35,9 @@ def test_data_is_there_after_a_restart(tmp_path: Path) -> None:
         assert found["data"]["Get"]["Article"] == [{"title": "One"}]
 
 
-def test_the_asyncio_client_starts_a_server_that_was_killed_and_stops_it(tmp_path: Path) -> None:
-    release = servers.newest_release("1.39")
-    if release is None:
-        pytest.skip("server 1.39: no binary")
+@pytest.mark.starts_server("1.39")
+def test_the_asyncio_client_starts_a_server_that_was_killed_and_stops_it(tmp_path: Path, cached_release) -> None:
+    release = cached_release("1.39")
 
     async def main() -> EmbeddedDB:
         async with weaviate.AsyncClient(embedded_options=servers.options(release, tmp_path)) as client:
@@ -54,10 +52,8 @@ def test_the_asyncio_client_starts_a_server_that_was_killed_and_stops_it(tmp_pat
 
 
 @pytest.mark.parametrize("version", servers.VERSIONS)
-def test_data_opens_with_any_port(tmp_path: Path, version: str) -> None:
-    release = servers.newest_release(version)
-    if release is None:
-        pytest.skip(f"server {version}: no binary")
+def test_data_opens_with_any_port(tmp_path: Path, version: str, cached_release) -> None:
+    release = cached_release(version)
     options = servers.options(release, tmp_path)
     del options.additional_env_vars["CLUSTER_HOSTNAME"]
 

@@ -184,7 +184,7 @@ def test_objects_of_a_tenant(client, make_class, where):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 @pytest.mark.parametrize("where", [None, {"path": ["number"], "operator": "GreaterThan", "valueInt": 0}])
 def test_objects_that_stay_are_exported_once_while_others_are_written(client, make_class, where):
     name = make_class({"name": "number", "dataType": ["int"]}, shardingConfig={"desiredCount": 2})

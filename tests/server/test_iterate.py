@@ -30,7 +30,7 @@ def test_matches_come_as_they_do_without_a_filter(client, make_class, include):
     assert (len(matches), matches, rest) == (15, even, even[10:])
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 @pytest.mark.since("1.40")
 def test_more_matches_than_a_query_returns(weaviate_server):
     with weaviate.Client(weaviate_server.url) as client:

@@ -13,7 +13,7 @@ from tests.servers import NEWEST
 
 pytestmark = [
     pytest.mark.since("1.30"),
-    pytest.mark.slow,
+    pytest.mark.stress,
     pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has none of the faults"),
 ]
 SIZE = 2600

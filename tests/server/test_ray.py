@@ -11,7 +11,8 @@ from weaviate import Tenant
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 from weaviate.util import generate_uuid5
 
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Ray has many, about its own code
+# Ray has many deprecation warnings about its own code.
+pytestmark = [pytest.mark.large_package, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 
 @pytest.mark.only("1.24", NEWEST)

@@ -266,6 +266,7 @@ def test_a_group_gets_and_loses_roles(admin, name):
     assert (admin.users.groups.get_roles(group), admin.roles.get_groups(name)) == ([], [])
 
 
+@pytest.mark.starts_server("1.24")
 def test_an_old_server_names_the_version_that_is_needed(server):
     with weaviate.Client(server("1.24").url) as client:
         with pytest.raises(ServerTooOldError, match=r"client\.roles needs Weaviate 1\.29"):

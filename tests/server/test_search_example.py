@@ -54,8 +54,11 @@ def provider():
     return Provider()
 
 
-@pytest.fixture(scope="module", params=["local_mode", NEWEST, f"{NEWEST}_without_graphql"])
-def client(request, server, provider):
+REAL = [pytest.param(name, marks=pytest.mark.starts_server(NEWEST)) for name in (NEWEST, f"{NEWEST}_without_graphql")]
+
+
+@pytest.fixture(scope="module", params=["local_mode", *REAL])
+def client(request, provider):
     """A client of the server that the example finds in its environment. The server has the class."""
     definition = json.loads(SCHEMA.read_text())
     with ExitStack() as stack:
@@ -63,6 +66,7 @@ def client(request, server, provider):
             url = stack.enter_context(serve(vectorizer=provider.embed, grpc_port=None)).url
         else:
             no_graphql = json.dumps(request.param != NEWEST)
+            server = request.getfixturevalue("server")
             url = server(NEWEST, {"ENABLE_MODULES": "text2vec-ollama", "DISABLE_GRAPHQL": no_graphql}).url
             address = stack.enter_context(serving(provider.respond))
             vectorizer = {"text2vec-ollama": {"apiEndpoint": address, "properties": ["title", "body"]}}

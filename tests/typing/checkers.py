@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 import os
-import sqlite3
 import subprocess
 import sys
-from contextlib import closing
 from pathlib import Path
 from typing import NamedTuple
+
+from tests.shared_work import locked
 
 ROOT = Path(__file__).parents[2]
 PATHS = [str(ROOT), str(ROOT / "generated")]
@@ -26,9 +26,7 @@ def mypy(folder: Path, *files: str, cache: Path = ROOT / ".mypy_cache") -> list[
     """Use the options and cache of scripts/lint. With any other option, mypy would check the whole package again."""
     options = ["--output=json", f"--cache-dir={cache}"]
     cache.mkdir(exist_ok=True)
-    # Runs take turns, because their modules have equal names. SQLite has a lock that works on all systems.
-    with closing(sqlite3.connect(cache / "tests.lock", timeout=600)) as lock:
-        lock.execute("BEGIN EXCLUSIVE")
+    with locked(cache / "tests.lock"):  # runs take turns, because their modules have equal names
         printed = _run(ROOT, "mypy", *options, *(str(folder / file) for file in files), MYPYPATH=str(folder))
     found = [json.loads(line) for line in printed.splitlines() if line]
     return [

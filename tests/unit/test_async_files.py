@@ -49,6 +49,7 @@ asyncio.run(main())
 """
 
 
+@pytest.mark.tools
 def test_no_file_is_opened_in_the_event_loop(tmp_path):
     """Runs in a process of its own, because an audit hook can't be removed."""
     done = subprocess.run([sys.executable, "-c", PROGRAM], cwd=tmp_path, capture_output=True, text=True, check=False)

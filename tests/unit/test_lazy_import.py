@@ -156,7 +156,7 @@ def test_the_modules_of_a_package_are_its_attributes():
 
 
 @pytest.mark.tools
-@pytest.mark.slow
+@pytest.mark.stress
 def test_threads_share_the_package_from_the_first_call():
     assert first_calls.failed_starts(range(3)) == {}
 

@@ -8,6 +8,8 @@ import mermaidx
 import pytest
 from weaviate_codegen.cli import main
 
+pytestmark = pytest.mark.large_package
+
 ROOT = Path(__file__).parents[3]
 LIBRARY = ROOT / "examples" / "typed_library" / "library.schema.json"
 

@@ -287,6 +287,7 @@ def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_
     assert from_introspection(parse(said, "server", version)).classes == len(library["classes"] + ODD_SCHEMA)
 
 
+@pytest.mark.starts_server("1.39")
 def test_a_server_without_graphql(server, tmp_path, capsys):
     running = server("1.39", env={"DISABLE_GRAPHQL": "true"})
 

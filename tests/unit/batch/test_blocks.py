@@ -302,6 +302,7 @@ def test_a_function_in_a_worker_thread_sees_the_failures_of_all_its_blocks_and_n
 
 
 @pytest.mark.parametrize("settings", [{"raise_on_error": True, "callback": None}, {"callback": lambda _: None}])
+@pytest.mark.stress
 def test_handled_failures_do_not_pile_up_while_a_block_is_open(batch, anna, settings):
     def serve(count):
         for _ in range(count):

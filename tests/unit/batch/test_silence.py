@@ -99,6 +99,7 @@ def test_a_tenant_has_one_shard_and_needs_no_look_up(run):
     assert (failures(batch), server.look_ups) == (dict.fromkeys(IDS[:10:2], False), [])
 
 
+@pytest.mark.stress
 def test_a_full_disk_does_not_cost_a_request_for_each_row(run):
     server = Shards()
 

@@ -190,7 +190,7 @@ def test_an_object_whose_call_was_cancelled_is_not_added():
 
 
 @pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
-@pytest.mark.slow
+@pytest.mark.stress
 def test_whenever_tasks_are_cancelled_every_item_is_stored_or_reported():
     """200 times, three tasks add to a batch on a faulty server. One of them, or the whole import, is cancelled."""
     for seed in range(200):

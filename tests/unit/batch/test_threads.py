@@ -54,7 +54,7 @@ def switch_threads_often():
     sys.setswitchinterval(before)
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 @pytest.mark.usefixtures("switch_threads_often")
 @pytest.mark.parametrize("workers", [1, 4])
 def test_sixteen_threads_add_five_thousand_objects_each(workers):

@@ -248,6 +248,7 @@ def test_a_value_that_cannot_be_converted_adds_no_property(client, changes, opti
     assert client.schema.get("Article") == before
 
 
+@pytest.mark.stress
 def test_a_value_that_no_match_takes_ends_the_update(client, server):
     client.batch.import_objects([{"title": "old"}] * 1200, "Article")
 

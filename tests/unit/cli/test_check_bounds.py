@@ -42,6 +42,7 @@ def few_steps(tmp_path, monkeypatch):
         pytest.param("".join(f"def f{n}():\n{indent(QUERIES, '    ')}" for n in range(60)), id="each in a function"),
     ],
 )
+@pytest.mark.stress
 def test_a_query_takes_few_steps_however_many_others_its_file_has(command, code):
     Path("app.py").write_text(HEAD + code)
 
@@ -68,6 +69,7 @@ def test_a_query_takes_few_steps_however_many_others_its_file_has(command, code)
         pytest.param("#" * 2_000_000, "more than 2,000,000 characters", id="large"),
     ],
 )
+@pytest.mark.stress
 def test_a_file_beyond_a_limit_is_named_and_the_others_are_checked(command, code, reason):
     Path("odd.py").write_text(HEAD + code)
     Path("usual.py").write_text(HEAD + WRONG)

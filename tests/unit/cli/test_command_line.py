@@ -109,6 +109,7 @@ def test_a_server_that_does_not_answer(command: Command) -> None:
     assert done.err.count("\n") == 1
 
 
+@pytest.mark.tools
 def test_the_module_runs(library: Path) -> None:
     command = [sys.executable, "-m", "weaviate", "schema", "show", "--url", str(library)]
 

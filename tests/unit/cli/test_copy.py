@@ -97,7 +97,7 @@ def test_an_interrupted_copy_goes_on(command: Command, tmp_path: Path) -> None:
         assert [item["properties"]["number"] for item in client.data_object.iterate("Article")] == list(range(2500))
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 def test_a_copy_goes_on_after_ctrl_c_at_any_request(command: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     servers, requests, stop_at = {"source": Server()}, count(1), 0
 

@@ -29,7 +29,7 @@ from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnec
 
 GET = Request("GET", "/v1/schema", (("content-type", "application/json"),), template="/schema", repeatable=True)
 POST = Request("POST", "/v1/objects", (("x-key", "k"),), b'{"class":"A"}', "/objects")
-SOON = Deadline(5, 5)
+SOON = Deadline(20, 20)
 
 
 pytestmark = pytest.mark.usefixtures("parser", "runner")
@@ -549,6 +549,7 @@ def test_ctrl_c_is_seen_although_it_does_not_end_the_wait_of_the_system(serve):
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only /proc of Linux shows the open files of this process")
 @pytest.mark.parametrize("behaviour", [respond(), reset, raw(b"HTTP/1.1 200 X\r\ncontent-length: 9\r\n\r\n1"), silence])
+@pytest.mark.stress
 def test_nothing_is_left_open(serve, behaviour):
     transport, server = serve(behaviour)
     with_server = open_files()

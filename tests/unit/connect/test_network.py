@@ -485,7 +485,7 @@ def test_a_proxy_whose_address_can_t_be_used_is_refused_without_its_password(pro
     assert "s3cret" not in str(caught.value)
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 def test_a_response_that_takes_a_while_arrives_over_tls(get):
     def late(exchange):
         exchange.stopped.wait(0.7)

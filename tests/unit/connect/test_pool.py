@@ -183,7 +183,7 @@ def drop_packets(connection):
         pytest.skip("this system has no socket filters")
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has socket filters")
 def test_a_connection_that_was_dropped_in_silence_is_left_before_the_read_timeout(serve, pause):
     transport, server = serve(respond(b"[1]"))
@@ -197,7 +197,7 @@ def test_a_connection_that_was_dropped_in_silence_is_left_before_the_read_timeou
     assert connections(server) == [1, 2]
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 def test_no_read_fails_and_no_write_is_applied_twice_while_idle_connections_are_closed(serve):
     """10,000 requests in all: 2,500 for each transport and parser."""
     chance, choice = random.Random(1), random.Random(2)

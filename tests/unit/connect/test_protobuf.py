@@ -161,6 +161,7 @@ def plain(kind, value):
 
 
 @pytest.mark.parametrize("name", sorted(set(SHALLOW)))
+@pytest.mark.hypothesis
 def test_messages_are_those_of_the_official_package(name):
     @given(messages(name))
     @settings(max_examples=60, deadline=None)

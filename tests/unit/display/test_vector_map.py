@@ -10,6 +10,8 @@ import pytest
 
 import weaviate
 
+pytestmark = pytest.mark.large_package
+
 
 @pytest.fixture
 def export(weaviate_local):

@@ -55,6 +55,7 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("kind", SOURCES)
+@pytest.mark.stress
 def test_only_a_few_large_rows_are_in_memory(client, tmp_path, kind):
     source = SOURCES[kind](tmp_path)
     client.batch.import_objects(pa.table({"body": ["loads the modules"]}), "Scan")
@@ -70,6 +71,7 @@ def test_only_a_few_large_rows_are_in_memory(client, tmp_path, kind):
     assert peak < 45 * MEGABYTE
 
 
+@pytest.mark.tools
 def test_a_parquet_file_does_not_load_pandas(tmp_path):
     pq.write_table(pa.table({"title": ["Tides"], "pages": [12], "price": [9.5]}), tmp_path / "a.parquet")
     program = (

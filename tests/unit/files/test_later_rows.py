@@ -98,7 +98,7 @@ def test_a_later_record_batch_of_a_stream(books):
     assert FIX in result.failed[0].reason
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 def test_later_json_lines_of_a_pipe(load_pipe):
     first, *later = map(json.dumps, rows_of([*MISFITS, (1, 2**60 + 1), ({"size": 1}, {"size": 2**60 + 1})]))
 
@@ -123,7 +123,7 @@ def test_a_column_of_a_pipe_that_is_empty_at_first(books, load_pipe):
 
 
 @pytest.mark.parametrize("pack", [bytes, gzip.compress], ids=["plain", "gzip"])
-@pytest.mark.slow
+@pytest.mark.stress
 def test_a_file_as_standard_input_is_judged_whole(books, monkeypatch, pack):
     content = pack(b'{"code": 1}' + b"\n" * 70_000 + b'{"code": "007"}')
 

@@ -106,7 +106,7 @@ def crash_from(scene, number):
         scene.apply(crash)
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @each_way
 @pytest.mark.parametrize("tenant", [None, "a"])
 def test_the_next_run_completes_after_a_crash_at_any_write(way, tenant):
@@ -120,7 +120,7 @@ def test_the_next_run_completes_after_a_crash_at_any_write(way, tenant):
         assert not tenant or scene.tenants() == {"a": "HOT", "z": "COLD"}, number
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @each_way
 def test_what_is_acknowledged_between_a_crash_and_the_next_run_stays(way):
     for scene, number in scenes(way):
@@ -232,7 +232,7 @@ def test_a_copy_that_differs_from_what_was_written_stops_the_switch():
     assert scene.objects()[ONE] == ({"words": "1"}, [1.0])
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 def test_another_schema_can_be_applied_after_a_crash_at_any_write():
     for scene, number in scenes("refill"):
         crash_from(scene, number)

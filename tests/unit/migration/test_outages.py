@@ -70,7 +70,7 @@ class Starting(Outage):
         return self.clock() < self.end and any(part in request.target for part in parts)
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("way", "tenant"), [("moved alias", None), ("refill", "a")])
 def test_a_node_that_starts_at_any_moment_is_waited_for(way, tenant):
     for first in count(1, 19):

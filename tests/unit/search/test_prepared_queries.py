@@ -112,7 +112,7 @@ def without_plans(ask):
         return {query: ask(query) for query in (random_query(chance) for _ in range(400))}
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 def test_random_queries_have_the_same_messages_and_answers(ask, without_plans):
     for query, expected in without_plans.items():
         assert ask(query) == expected, query
@@ -123,7 +123,7 @@ def test_random_queries_have_the_same_messages_and_answers(ask, without_plans):
     assert any(len(messages) > 1 for messages, _ in with_plan)
 
 
-@pytest.mark.slow
+@pytest.mark.stress
 def test_threads_share_plans_and_none_of_their_values(ask, without_plans):
     alike_together = sorted(without_plans, key=lambda query: query[::-1])
     interval = sys.getswitchinterval()

@@ -1,0 +1,62 @@
+"""The two parts of the tests. `scripts/test` runs the short part, and `scripts/test --long` runs all other tests.
+
+A test is in the long part because of what it is: its marks, its fixtures, or its back end. A new test without any of
+these is in the short part.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from tests import servers
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+    from pathlib import Path
+
+    import pytest
+
+LONG_MARKS = frozenset({"exhaustive", "hypothesis", "large_package", "stress", "tools"})
+"""pyproject.toml explains these marks. hypothesis adds its own."""
+
+LONG_FIXTURES = frozenset({"beside_wheel", "ray_logs", "wheel"})
+"""Fixtures that build a wheel, or start a Ray cluster."""
+
+SHORT_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
+"""One form of local mode for each API. The other forms repeat the same tests."""
+
+
+def is_short(test: pytest.Item) -> bool:
+    if version_needed(test) or back_end_of(test) not in SHORT_BACK_ENDS:
+        return False
+    if LONG_FIXTURES.intersection(test.fixturenames):
+        return False
+    marks = {mark.name for mark in test.iter_markers()}
+    return "smoke" in marks or not marks & LONG_MARKS
+
+
+def imports_a_large_package(file: Path) -> bool:
+    """Return True if a file has the mark `large_package`. This reads its text, because its import may fail."""
+    return "pytest.mark.large_package" in file.read_text("utf-8")
+
+
+def back_end_of(test: pytest.Item) -> str:
+    """Return the name of the server that a test is repeated for, or "" if the test runs once."""
+    parameters = test.callspec.params if hasattr(test, "callspec") else {}
+    return parameters.get("back_end") or parameters.get("weaviate_server") or ""
+
+
+def version_needed(test: pytest.Item) -> str | None:
+    """Return the version of the real server that a test starts, or None if it starts none."""
+    if mark := test.get_closest_marker("starts_server"):
+        return mark.args[0]
+    if "cached_release" not in test.fixturenames:
+        return _version_in([back_end_of(test)])
+    parameters = test.callspec.params.values() if hasattr(test, "callspec") else ()
+    return _version_in(parameters) or servers.NEWEST
+
+
+def _version_in(values: Iterable[object]) -> str | None:
+    """Return the first version of a server that a value begins with, such as "1.39" for "1.39_asyncio"."""
+    texts = [value for value in values if isinstance(value, str)]
+    return next((version for text in texts for version in servers.VERSIONS if text.startswith(version)), None)
