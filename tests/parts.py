@@ -22,8 +22,8 @@ LONG_MARKS = frozenset({"exhaustive", "hypothesis", "large_package", "stress", "
 LONG_FIXTURES = frozenset({"beside_wheel", "ray_logs", "wheel"})
 """Fixtures that build a wheel, or start a Ray cluster."""
 
-SHORT_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
-"""One form of local mode for each API. The other forms repeat the same tests."""
+SHORT_BACK_ENDS = frozenset({"", "memory"})
+"""The other forms of local mode repeat the same tests."""
 
 
 def is_short(test: pytest.Item) -> bool:
@@ -36,8 +36,9 @@ def is_short(test: pytest.Item) -> bool:
 
 
 def imports_a_large_package(file: Path) -> bool:
-    """Return True if a file has the mark `large_package`. This reads its text, because its import may fail."""
-    return "pytest.mark.large_package" in file.read_text("utf-8")
+    """Return True if a whole file has the mark `large_package`. This reads its text, because its import may fail."""
+    lines = file.read_text("utf-8").splitlines()
+    return any(line.startswith("pytestmark") and "large_package" in line for line in lines)
 
 
 def back_end_of(test: pytest.Item) -> str:

@@ -46,6 +46,7 @@ def test_hints_name_the_easiest_source_that_exists(monkeypatch, repository, on_i
 
 
 @pytest.mark.parametrize("repository", ["", ADDRESS])
+@pytest.mark.large_package
 def test_the_site_names_the_repository_once_it_has_an_address(monkeypatch, repository):
     monkeypatch.setattr(version, "REPOSITORY", repository)
     monkeypatch.setattr(version, "ON_INDEX", False)

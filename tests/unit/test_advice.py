@@ -163,6 +163,7 @@ def help_of(capsys):
     return shown
 
 
+@pytest.mark.large_package
 def test_paths_from_the_client_or_the_package_exist():
     def exists(path):
         owner = weaviate.AsyncClient if path == "client.connect" else client

@@ -305,6 +305,7 @@ def needs_provider(name):
 
 @pytest.mark.parametrize("is_asyncio", [False, True], ids=["blocking", "asyncio"])
 @pytest.mark.parametrize("call", CALLS)
+@pytest.mark.exhaustive
 def test_a_call_under_each_condition(call, is_asyncio):
     expected = {column: cell for column, cell in CELLS[call].items() if cell != "C"}
 

@@ -137,6 +137,7 @@ def test_dataframes_keep_whole_numbers(library):
 
 @pytest.mark.parametrize("uuids", [RANDOM, SEQUENTIAL], ids=["random", "sequential"])
 @pytest.mark.parametrize("where", [None, THIRD], ids=["all", "filter"])
+@pytest.mark.stress
 def test_every_object_is_in_one_batch(client, uuids, where):
     third = fill(client, uuids)
 
