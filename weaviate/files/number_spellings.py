@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from weaviate.files.content_uuids import ContentUuids
     from weaviate.types import JsonObject
 
-Spelling: TypeAlias = "dict[str, type[int | float]]"
+Spelling: TypeAlias = "Mapping[str, type[int | float]]"
 """The type as which each of some properties was hashed."""
 
 _MOST_TRIES = 256
@@ -56,7 +56,9 @@ class NumberSpellings:
         hashed_names = self._content.hashed_names
         content = {hashed_names.get(name, name): value for name, value in properties.items() if value is not None}
         whole = [name for name, value in content.items() if _is_whole(value)]
-        fractions: Spelling = {name: float for name, value in content.items() if type(value) is float}
+        fractions: dict[str, type[int | float]] = {
+            name: float for name, value in content.items() if type(value) is float
+        }
         combinations = islice(product((int, float), repeat=len(whole)), _MOST_TRIES)
         spellings = (fractions | dict(zip(whole, types, strict=True)) for types in combinations)
         for spelling in (*self._seen, *spellings):
