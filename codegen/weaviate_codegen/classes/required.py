@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate._core.arguments import stored_class_name
 from weaviate._core.hints import did_you_mean
 from weaviate_codegen.classes.class_settings import stored_name
+from weaviate_codegen.classes.schema import stored_class_name
 from weaviate_codegen.errors import CodegenError
 
 if TYPE_CHECKING:

@@ -178,7 +178,7 @@ def read_schema(document: Any, chosen: Mapping[str, str]) -> list[Class]:
     definitions: dict[str, tuple[Mapping[str, Any], str]] = {}
     for index, item in enumerate(listed):
         where = pointer("/classes", index)
-        name = _stored_class_name(_name(item, "class", _GIVEN_CLASS_NAME, where))
+        name = stored_class_name(_name(item, "class", _GIVEN_CLASS_NAME, where))
         definitions[name] = {**item, "class": name}, where
     identifiers = {name: class_identifier(name) for name in definitions}
     reader = Reader(identifiers, chosen, set(identifiers.values()))
@@ -223,7 +223,7 @@ def _name(definition: Mapping[str, Any], key: str, grammar: re.Pattern[str], whe
     return name
 
 
-def _stored_class_name(name: str) -> str:
+def stored_class_name(name: str) -> str:
     """Return a name with a capital first letter, which the server gives to each new class."""
     return name[:1].upper() + name[1:]
 
@@ -301,7 +301,7 @@ def chosen_names(options: Iterable[str]) -> dict[str, str]:
             raise CodegenError(f"--name {option}: expected Class.property=NAME with a name that Python can read")
         if name.startswith("_") or keyword.iskeyword(name) or name in RESERVED:
             raise CodegenError(f"--name {option}: {name!r} is reserved, choose another name")
-        chosen[_stored_class_name(place)] = name
+        chosen[stored_class_name(place)] = name
     return chosen
 
 
