@@ -4,9 +4,6 @@ Servers know no such rule. So the client checks each write to a typed class, and
 Only None and a missing key count as no value. An empty text, list or nested object is a value.
 """
 
-# The modules of this package share private members.
-# pyright: reportPrivateUsage=false
-
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
@@ -16,26 +13,30 @@ from weaviate.exceptions import ResultValueError
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.classes.property import TypedProperty
-    from weaviate.classes.record import Model, Record
 
 
 def is_or_has_required(property_: TypedProperty) -> bool:
     """Return True for a required property, and for a nested object with a required property at any depth."""
-    nested: type[Record] | None = getattr(property_, "kind", None)
-    return property_.is_required or bool(nested and nested._checked)
+    return property_.is_required or bool(_checked_inside(property_))
 
 
-def check_values(model: type[Model], values: Mapping[str, Any], *, is_update: bool = False) -> None:
+def _checked_inside(property_: TypedProperty) -> Sequence[TypedProperty]:
+    """Return the properties of a nested object that are required, or have required ones."""
+    return getattr(getattr(property_, "kind", None), "_checked", ())
+
+
+def check_values(checked: Sequence[TypedProperty], values: Mapping[str, Any], *, is_update: bool = False) -> None:
     """Raise `ValueError` if the values of a write, by the server's names, leave a required property without a value.
 
+    `checked` are the properties of the class for which `is_or_has_required` is True.
     An update may leave out properties. But it replaces a nested object as a whole, so that must be complete.
     """
-    if any(item.name not in values for item in model._checked):  # servers store the key "Title" as `title`
+    if any(item.name not in values for item in checked):  # servers store the key "Title" as `title`
         values = {property_name_of(str(key)): value for key, value in values.items()}
-    for property_ in model._checked:
+    for property_ in checked:
         if not is_update:
             _check_value(property_, values.get(property_.name), _write_error)
         elif property_.name in values:
@@ -45,9 +46,9 @@ def check_values(model: type[Model], values: Mapping[str, Any], *, is_update: bo
 def _check_value(property_: TypedProperty, value: Any, error: Callable[[TypedProperty], ValueError]) -> None:
     if value is None and property_.is_required:
         raise error(property_)
-    if nested := getattr(property_, "kind", None):
+    if nested := _checked_inside(property_):
         for item in filter(is_mapping, value if is_list_or_tuple(value) else [value]):
-            for inner in nested._checked:
+            for inner in nested:
                 _check_value(inner, item.get(inner.name), _write_error)
 
 

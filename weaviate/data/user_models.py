@@ -74,7 +74,7 @@ def check_required(
     if has_required(model):
         from weaviate.classes.required import check_values
 
-        check_values(model, properties, is_update=is_update)
+        check_values(model._checked, properties, is_update=is_update)
 
 
 def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:
