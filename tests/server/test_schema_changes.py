@@ -126,8 +126,8 @@ def compressed(kind, index="hnsw"):
     return {"vectorIndexType": index, "vectorIndexConfig": {kind: {"enabled": True}}}
 
 
-def change(title, earlier, later, since="1.24", **options):
-    return pytest.param(earlier, later, options, id=title, marks=pytest.mark.since(since))
+def change(title, earlier, later, **options):
+    return pytest.param(earlier, later, options, id=title)
 
 
 UNNAMED = {"vectorizer": "none"}
@@ -137,8 +137,13 @@ TUNED = {"vectorIndexConfig": {"ef": 77}}
 TEXT = {"properties": typed(value="text")}
 
 
-def settings_of(client, name):
-    """Return the definition of a class without what a migration may change: its name, marks, and order."""
+def applied(client, name, *schemas, rename=None, drop=()):
+    """Apply schemas in turn, the last one with the options. Return the class without its name, marks and order."""
+    *earlier, last = schemas
+    for schema in earlier:
+        client.schema.apply({"class": name, **schema})
+    renames = {f"{name}.{old}": new for old, new in (rename or {}).items()}
+    client.schema.apply({"class": name, **last}, rename=renames, drop=[f"{name}.{old}" for old in drop])
     definition = client.schema.get(name)
     definition["invertedIndexConfig"]["stopwords"].pop("removals")
     properties = {item["name"]: item for item in definition["properties"] or ()}
@@ -148,16 +153,12 @@ def settings_of(client, name):
 @pytest.mark.parametrize(
     ("earlier", "later", "options"),
     [
-        change("a named vector beside a vectorizer", UNNAMED, UNNAMED | HEADING, "1.31"),
-        change("a named vector beside index settings", TUNED, TUNED | HEADING, "1.31"),
-        change("an unnamed vector beside a named one", HEADING, UNNAMED | HEADING, "1.31"),
         change("empty index settings", HEADING, HEADING | {"vectorIndexConfig": {}}),
         change("a second named vector", HEADING, {"vectorConfig": {"heading": OWN_VECTOR, "body": {}}}),
         change("the name default", UNNAMED, DEFAULT),
         change("no name for default", DEFAULT, UNNAMED),
         change("a renamed vector", UNNAMED, HEADING, rename={"vector": "heading"}),
         change("a replaced vector", HEADING, UNNAMED, drop=["heading"]),
-        change("another compression", compressed("bq"), compressed("sq"), "1.30"),
         change("another index", compressed("bq"), compressed("bq", "flat")),
         change("text to int", TEXT, {"properties": typed(value="int")}),
         change("int to text", {"properties": typed(value="int")}, TEXT),
@@ -168,15 +169,22 @@ def settings_of(client, name):
 def test_a_schema_gives_the_same_class_on_an_empty_server_as_after_an_earlier_one(
     client, name, earlier, later, options
 ):
-    def apply_later(name):
-        rename = {f"{name}.{old}": new for old, new in options.get("rename", {}).items()}
-        drop = [f"{name}.{old}" for old in options.get("drop", ())]
-        client.schema.apply({"class": name, **later}, rename=rename, drop=drop)
-        return settings_of(client, name)
+    assert applied(client, name, earlier, later, **options) == applied(client, f"{name}New", later, **options)
 
-    client.schema.apply({"class": name, **earlier})
 
-    assert apply_later(name) == apply_later(f"{name}New")
+@pytest.mark.since("1.31")
+@pytest.mark.parametrize(("earlier", "later"), [(UNNAMED, UNNAMED), (TUNED, TUNED), (HEADING, UNNAMED)])
+def test_both_kinds_of_vectors_give_the_same_class_on_an_empty_server(client, name, earlier, later):
+    both = later | HEADING
+
+    assert applied(client, name, earlier, both) == applied(client, f"{name}New", both)
+
+
+@pytest.mark.since("1.30")
+def test_another_compression_gives_the_same_class_as_on_an_empty_server(client, name):
+    later = compressed("sq")
+
+    assert applied(client, name, compressed("bq"), later) == applied(client, f"{name}New", later)
 
 
 @pytest.mark.only("1.24", "1.30")
