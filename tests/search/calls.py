@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from dataclasses import dataclass, replace
-from math import hypot
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from tests.search.drawn_classes import EXPIRY_DATE
-from tests.search.plain_answers import in_order, numbers_of, page_problem, set_problem, sort_keys, terms_of
-from tests.search.program_parts import uid, vector
+from tests.search.plain_answers import in_order, numbers_of, page_problem, set_problem, sort_keys
+from tests.search.program_parts import uid
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -39,6 +37,18 @@ class Call:
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         raise NotImplementedError
+
+    def matches(self, contents: Contents) -> dict[str, Row]:
+        """Return the rows that the call is about, by uuid."""
+        return contents.matches(self.where)
+
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        """Return the uuids that a result wrongly has or lacks. It is empty if the result does not show them."""
+        return set()
+
+    def listing(self, contents: Contents) -> Call:
+        """Return a plain request that shows which objects match the call's filter on the server."""
+        return Listing(where=self.where, way="plain")
 
     def plain(self, contents: Contents) -> Call | None:
         """Return the same call without workarounds, or None if there is none."""
@@ -88,6 +98,9 @@ class Get(Call):
             code += f"\nquery.with_sort({[{'path': [name], 'order': order} for name, order in self.sort]})"
         return code
 
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return set(uuids_of(result)) ^ self.matches(before).keys()
+
     def _rows_problem(self, result: list[Row], contents: Contents) -> str | None:
         for row in result:
             key = row["_additional"]["id"]
@@ -113,6 +126,30 @@ def uuids_of(rows: list[Row]) -> list[str]:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Listing(Get):
+    """All matches of a filter. If they may exceed the server's maximum, they are also read a few uuids at a time."""
+
+    def code(self, contents: Contents) -> str:
+        most = contents.maximum_results
+        code = f"{self._get()}\nresult = {self.way}(client, query.with_limit({most}))"
+        if len(contents.rows) < most // 2:
+            return code
+        uuids = sorted(contents.rows)
+        parts = [uuids[start : start + most // 2] for start in range(0, len(uuids), most // 2)]
+        operands = f"{self.where}, among" if self.where else "among"
+        return (
+            f"{code}\n"
+            f"for part in {parts} if len(result) >= {most // 2} else []:\n"
+            "    among = {'path': ['id'], 'operator': 'ContainsAny', 'valueTextArray': part + [*map(str.upper, part)]}\n"
+            f"    query.with_where({{'operator': 'And', 'operands': [{operands}]}})\n"
+            f"    result += [row for row in {self.way}(client, query) if row not in result]"
+        )
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        return self._walk_problem(result, self.matches(before), before)
+
+
+@dataclass(frozen=True, kw_only=True)
 class Page(Get):
     limit: int | None = None
     offset: int | None = None
@@ -125,7 +162,12 @@ class Page(Get):
 
     def _start(self, contents: Contents) -> int:
         offset = self.offset or 0
-        return offset if offset >= 0 else max(len(contents.matches(self.where)) + offset, 0)
+        if offset >= 0:
+            return offset
+        return max(len(contents.matches(self.where).keys() ^ contents.misjudged) + offset, 0)  # the true matches
+
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return set(uuids_of(result)) - self.matches(before).keys()
 
     def code(self, contents: Contents) -> str:
         query = "query"
@@ -193,72 +235,6 @@ class KeyWalk(Get):
         return self._walk_problem(result, before.matches(self.where), before)
 
 
-@dataclass(frozen=True, kw_only=True)
-class Count(Call):
-    """An aggregate. It may search by keywords or within a distance, and have groups or the metrics of a property."""
-
-    keywords: tuple[str, str] | None = None
-    """A property, and the words to find in it."""
-    distance: float | None = None
-    group: str | None = None
-    measured: str | None = None
-
-    def plain(self, contents: Contents) -> Call | None:
-        never_ends = self.distance and contents.definition["vectorIndexType"] != "hnsw"
-        return None if self.keywords or never_ends else super().plain(contents)
-
-    def simpler(self) -> Iterator[Call]:
-        yield from super().simpler()
-        for name in ("keywords", "distance", "group", "measured"):
-            if getattr(self, name):
-                yield replace(self, **{name: None})
-
-    def code(self, contents: Contents) -> str:
-        query = "query.with_meta_count()"
-        if self.keywords:
-            query += f".with_bm25({self.keywords[1]!r}, [{self.keywords[0]!r}])"
-        if self.distance:
-            query += f".with_near_vector([1, 0], distance={self.distance})"
-        if self.group:
-            query += f".with_group_by_filter([{self.group!r}]).with_fields('groupedBy {{ value }}')"
-        if self.measured:
-            query += f".with_fields('{self.measured} {{ count sum }}')"
-        return f"{self._query('aggregate(NAME)')}\nresult = {self.way}(client, {query})"
-
-    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
-        rows = [row for row in before.matches(self.where).values() if self._is_found(row, before)]
-        living = [row for row in rows if row["_id"] not in before.expired]
-        if self.group:
-            got = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
-        else:
-            got = [result[0]["meta"]["count"]]
-            if self.measured:
-                got += [result[0][self.measured]["count"] or 0, result[0][self.measured]["sum"] or 0]
-        if got in (self._figures(rows), self._figures(living)):
-            return None
-        return f"has other figures: {got}, not {self._figures(rows)}"
-
-    def _is_found(self, row: Row, contents: Contents) -> bool:
-        if self.keywords:
-            name, words = self.keywords
-            item = contents.properties[name]
-            return not set(terms_of(words, item)).isdisjoint(terms_of(row.get(name), item))
-        return not self.distance or distance_of(row["n"]) <= self.distance
-
-    def _figures(self, rows: list[Row]) -> Any:
-        if self.group:
-            return dict(Counter(row[self.group] for row in rows if self.group in row))
-        if self.measured:
-            values = [row[self.measured] for row in rows if self.measured in row]
-            return [len(rows), len(values), sum(values)]
-        return [len(rows)]
-
-
-def distance_of(number: int) -> float:
-    """Return the cosine distance of an object from [1, 0]."""
-    return 1 - 1 / hypot(*vector(number))
-
-
 # Jobs
 
 
@@ -267,13 +243,29 @@ class Job(Call):
     """A call that works on all matches. Its plain request is a query for them."""
 
     def plain(self, contents: Contents) -> Call | None:
-        return Page(where=self.where, limit=contents.maximum_results, way="plain")
+        return self.listing(contents)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Iterate(Job):
+class Reader(Job):
     options: Row
 
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return {item["id"] for item in result} ^ self.matches(before).keys()
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        if problem := set_problem([item["id"] for item in result], self.matches(before), before):
+            return problem
+        names = self.options.get("properties", before.properties)
+        for item in result:
+            wanted = values_of({name: before.rows[item["id"]].get(name) for name in names})
+            if values_of(item["properties"]) != wanted:
+                return f"has another row: {item['properties']}, not {wanted}"
+        return None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Iterate(Reader):
     def code(self, contents: Contents) -> str:
         return (
             f"result = list(client.data_object.iterate(NAME, where={self.where}, tenant=TENANT{_named(self.options)}))"
@@ -283,31 +275,17 @@ class Iterate(Job):
         found = [item["id"] for item in result]
         if found != sorted(found):
             return f"is not in order: {numbers_of(found, before)}"
-        return _objects_problem(result, self.where, before)
+        return super().problem(result, before, after)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Export(Job):
-    options: Row
-
+class Export(Reader):
     def code(self, contents: Contents) -> str:
         return f"result = client.data_object.export(NAME, where={self.where}, tenant=TENANT{_named(self.options)}).to_dicts()"
-
-    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
-        return _objects_problem(result, self.where, before)
 
 
 def _named(options: Row) -> str:
     return "".join(f", {name}={value!r}" for name, value in options.items())
-
-
-def _objects_problem(objects: list[Row], where: Row | None, contents: Contents) -> str | None:
-    if problem := set_problem([item["id"] for item in objects], contents.matches(where), contents):
-        return problem
-    for item in objects:
-        if values_of(item["properties"]) != values_of(contents.rows[item["id"]]):
-            return f"has another row: {item['properties']}, not {values_of(contents.rows[item['id']])}"
-    return None
 
 
 def values_of(row: Row) -> Row:
@@ -337,6 +315,13 @@ class Write(Job):
         """Return the uuids of the objects that the call may touch."""
         return set(contents.matches(self.where))
 
+    def reached(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        """Return the uuids of the objects that the call has touched."""
+        return set(touched(before, after))
+
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return self.reached(result, before, after) ^ self.meant(before)
+
     def _matches_problem(self, matches: int, done: int, failed: int, before: Contents, after: Contents) -> str | None:
         reached = touched(before, after)
         meant = self.meant(before)
@@ -355,7 +340,8 @@ class Delete(Write):
     repeats: bool
 
     def plain(self, contents: Contents) -> Call | None:
-        return PlainDryRun(where=self.where)
+        is_listed_whole = len(contents.rows) < contents.maximum_results
+        return PlainDryRun(where=self.where) if is_listed_whole else self.listing(contents)
 
     def code(self, contents: Contents) -> str:
         repeats = self.repeats or len(contents.rows) >= contents.maximum_results
@@ -366,7 +352,27 @@ class Delete(Write):
 
 
 @dataclass(frozen=True, kw_only=True)
-class PlainDryRun(Call):
+class DryRun(Write):
+    """A delete that only lists its objects. It tries the workarounds for writes, and leaves the class for later calls."""
+
+    def plain(self, contents: Contents) -> Call | None:
+        return PlainDryRun(where=self.where)
+
+    def code(self, contents: Contents) -> str:
+        arguments = f"NAME, {self.where}, output='verbose', dry_run=True, tenant=TENANT"
+        return f"result = client.batch.delete_objects({arguments})['results']"
+
+    def reached(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return {*touched(before, after), *(each["id"].lower() for each in (result or {}).get("objects") or ())}
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        if changed := touched(before, after):
+            return f"changes objects: {numbers_of(changed, before)}"
+        return set_problem(sorted(self.reached(result, before, after)), self.matches(before), before)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlainDryRun(Listing):
     """The plain batch delete. Its result has the form of a query's."""
 
     def code(self, contents: Contents) -> str:
@@ -377,8 +383,7 @@ class PlainDryRun(Call):
         )
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
-        is_whole = len(result) < before.maximum_results
-        return set_problem(uuids_of(result), before.matches(self.where), before, is_whole=is_whole)
+        return set_problem(uuids_of(result), self.matches(before), before)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.calls import Count, Get, KeyWalk, OffsetWalk, Page
+from tests.search.aggregate_calls import Count
+from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
-from tests.search.hybrid_calls import HybridWalk
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
@@ -75,11 +75,13 @@ class Circumstances:
     def has_area(self) -> bool:
         return bool(self.names("WithinGeoRange"))
 
+    def searches_vectors_in(self, index: str) -> bool:
+        search = getattr(self.call, "search", None)
+        return search is not None and search.uses_vectors and self.contents.definition["vectorIndexType"] == index
+
     def searches_reloaded_graph_with_deletions(self) -> bool:
-        """Return True for a hybrid search that reads an hnsw index, which was loaded again after deletions."""
-        uses_vectors = isinstance(self.call, HybridWalk) and self.call.search["alpha"] > 0
-        is_graph = self.contents.definition.get("vectorIndexType") == "hnsw"
-        return uses_vectors and is_graph and {"old versions", "reloaded"} <= self.facts
+        """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
+        return self.searches_vectors_in("hnsw") and {"old versions", "reloaded"} <= self.facts
 
     def is_sorted_by_index(self) -> bool:
         """Return True for a sort by one number or date."""
@@ -108,6 +110,14 @@ class Circumstances:
     def has_expired_in_area(self) -> bool:
         areas = [each for each in conditions(self.call.where) if each["operator"] == "WithinGeoRange"]
         return any(self.contents.expired & self.contents.matches(area).keys() for area in areas)
+
+    def cuts_list_of_values(self) -> bool:
+        """Return True for groups or frequent texts of which a shard may return only some."""
+        call = self.call
+        if not isinstance(call, Count):
+            return False
+        has_too_many_groups = call.group == "n" and not call.most_groups and len(call.matches(self.contents)) > 100
+        return has_too_many_groups or (self.has_shards() and bool(call.frequent or call.most_groups))
 
     def has_shards(self) -> bool:
         return (self.contents.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
@@ -231,6 +241,13 @@ KNOWN_FAULTS = [
         symptom="the call has other figures",
         is_noted_locally=False,
     ),
+    KnownFault(
+        "ties where a list of values is cut",
+        "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
+        lambda given, _: given.cuts_list_of_values(),
+        outcomes=("wrong in another way than plain",),
+        symptom="with a warning; the plain request",
+    ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
 
@@ -265,7 +282,10 @@ def suspect(given: Circumstances) -> str:
         "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page),
     }
     guess = next((name for name, applies in suspects.items() if applies), None)
-    kind = "query" if isinstance(call, Get) else type(call).__name__.lower()
+    search = getattr(call, "search", None)
+    kind = "query" if isinstance(call, Get) and not search else type(call).__name__.lower()
+    if search:
+        kind += f" of {search.kind}"
     return f"{kind}, {guess or ' '.join(sorted(_operators(call.where))) or 'no filter'}"
 
 

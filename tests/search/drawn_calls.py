@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
+from tests.search.aggregate_calls import Count
 from tests.search.calls import (
     DEFAULT_LIMIT,
     VALUE_KEYS,
-    Count,
     Delete,
+    DryRun,
     Export,
     Import,
     Iterate,
@@ -16,13 +19,13 @@ from tests.search.calls import (
     OffsetWalk,
     Page,
     Update,
-    distance_of,
 )
 from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value
 from tests.search.exact_calls import with_exact
-from tests.search.hybrid_calls import draw_hybrid_walk
 from tests.search.plain_answers import RANGES
 from tests.search.program_parts import uid
+from tests.search.search_calls import DepthWalk, Groups, Nearby, SearchWalk
+from tests.search.searches import Searches
 
 if TYPE_CHECKING:
     from random import Random
@@ -30,6 +33,8 @@ if TYPE_CHECKING:
     from tests.search.calls import Call
     from tests.search.drawn_classes import Abilities
     from tests.search.plain_answers import Row, Sort
+
+WITH_LENGTH = ("text", "text[]", "int[]")
 
 
 def type_of(item: Row) -> str:
@@ -55,7 +60,38 @@ class Filters:
 
     def any(self) -> Row:
         shapes = [self.condition, self.condition, self.range, self.range, self.null, self.null, self.negation]
-        return self.draw.choice([*shapes, self.tree, self.tree])()
+        return self.draw.choice([*shapes, self.tree, self.tree, self.area])()
+
+    def risky(self) -> Row:
+        """Return a filter by which a plain write can reach objects that it does not mean."""
+        where = self.draw.choice([self.area, self.area, self.length, self.length, self.null, self._uuids, self.any])()
+        if self.server.since("1.33") and self.draw.random() < 0.6:
+            return {"operator": "Not", "operands": [where]}
+        return where
+
+    def area(self) -> Row:
+        if all(item["name"] != "place" for item in self.properties):
+            return self.condition()
+        area = {"geoCoordinates": self.draw.choice(PLACES), "distance": {"max": 1000}}
+        return {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": area}
+
+    def length(self) -> Row:
+        has_lengths = any(type_of(item) in WITH_LENGTH and has_index(item) for item in self.properties)
+        if not (has_lengths and self.indexes["indexPropertyLength"]):
+            return self.null()
+        return self._length(self.property(*WITH_LENGTH))
+
+    def _length(self, item: Row) -> Row:
+        # Without the null index, an object without a value has no length.
+        kinds = ["Equal", "GreaterThan", *(["LessThan", "NotEqual"] if self.indexes["indexNullState"] else [])]
+        kind = self.draw.choice(kinds)
+        return {"path": [f"len({item['name']})"], "operator": kind, "valueInt": self.draw.randint(1, 4)}
+
+    def _uuids(self) -> Row:
+        uuids = [uid(number) for number in self.draw.sample(range(self.size), 2)]
+        kind = self.draw.choice(["NotEqual", "ContainsAny", "ContainsNone" if self.server.since("1.33") else "Equal"])
+        value = {"valueTextArray": uuids} if kind.startswith("Contains") else {"valueText": uuids[0]}
+        return {"path": ["_id"], "operator": kind} | value
 
     def tree(self, depth: int = 2) -> Row:
         draw = self.draw
@@ -86,13 +122,9 @@ class Filters:
         item = self.property()
         data_type = type_of(item)
         if data_type == "geoCoordinates":
-            area = {"geoCoordinates": draw.choice(PLACES), "distance": {"max": 1000}}
-            return {"path": [item["name"]], "operator": "WithinGeoRange", "valueGeoRange": area}
-        has_length = data_type == "text" or data_type.endswith("[]")
-        if has_length and self.indexes["indexPropertyLength"] and draw.random() < 0.4:
-            # Without the null index, an object without a value has no length.
-            kinds = ["Equal", "GreaterThan", "LessThan"] if self.indexes["indexNullState"] else ["Equal", "GreaterThan"]
-            return {"path": [f"len({item['name']})"], "operator": draw.choice(kinds), "valueInt": draw.randint(1, 4)}
+            return self.area()
+        if data_type in WITH_LENGTH and self.indexes["indexPropertyLength"] and draw.random() < 0.4:
+            return self._length(item)
         kinds = ["Equal", "Equal", "NotEqual", "ContainsAny", "ContainsAll"]
         if self.server.since("1.33"):
             kinds.append("ContainsNone")
@@ -146,6 +178,8 @@ class Calls:
         self.size = size
         self.server = server
         self.filters = Filters(draw, definition, size, server, changed)
+        self.searches = Searches(draw, definition, size, server)
+        self.fits_one_answer = 2 * size + 10 < server.maximum_results
 
     def read(self) -> Call:
         return self._maybe_exact(self._reader() if self.server.mostly_exact else self._any_read())
@@ -157,9 +191,12 @@ class Calls:
         return with_exact(call, self.filters) if self.server.mostly_exact or self.draw.random() < 0.3 else call
 
     def _any_read(self) -> Call:
-        weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 3}
-        weights[self._hybrid_walk] = 200 if self.server.mostly_hybrid else 2
-        return self.draw.choices(list(weights), list(weights.values()))[0]()
+        weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 5}
+        weights[self._dry_run] = 4
+        searches = {self._depth_walk: 3, self._search_walk: 1, self._groups: 1.5, self._nearby: 0.5}
+        factor = 50 if self.server.mostly_searches else 1
+        weights |= {kind: weight * factor for kind, weight in searches.items()}
+        return self.draw.choices(list(weights), list(weights.values()))[0]() or self._page()
 
     def _any_write(self, *, may_fail: bool) -> Call:
         draw = self.draw
@@ -215,8 +252,44 @@ class Calls:
         sort = self._sort(query["where"]) if self.draw.random() < 0.7 else ()
         return OffsetWalk(**query, sort=sort, returned=self._returned(), pages=self.draw.randint(2, 5))
 
-    def _hybrid_walk(self) -> Call:
-        return draw_hybrid_walk(self, self._query(), self._returned()) or self._offset_walk()
+    def _depth_walk(self) -> Call | None:
+        draw = self.draw
+        search = draw.choice([self.searches.keywords, self.searches.hybrid])()
+        if search is None:
+            return None
+        if search.kind == "hybrid":
+            fusion = draw.choice(["rankedFusion", "relativeScoreFusion"])
+            search = replace(search, arguments=search.arguments | {"fusion_type": fusion})
+        # If the ranking ends among equal scores, 1.24 chooses among those objects at random.
+        depths = [1000, 1000, self.size // 3, self.size * 2 // 3] if self.server.since("1.30") else [1000]
+        return DepthWalk(
+            **self._query(),
+            returned=self._returned(),
+            search=search,
+            depth=min(draw.choice(depths), self.server.maximum_results),
+            pages=draw.randint(2, 5),
+            group=draw.choice([None, *(name for name in self._names("int") if name != "n")]),
+        )
+
+    def _search_walk(self) -> Call | None:
+        search = self.searches.keywords()
+        options = {"pages": self.draw.randint(2, 5), "autocut": self.draw.choice([None, None, 1])}
+        return search and SearchWalk(**self._query(), returned=self._returned(), search=search, **options)
+
+    def _groups(self) -> Call | None:
+        if not self.fits_one_answer:
+            return None
+        search = self.searches.any() if self.server.since("1.30") else self.searches.near()  # 1.24 groups no others
+        if search and search.kind == "near_vector":  # a distance applies only to the first hit of each group
+            search = replace(search, arguments={"content": search.arguments["content"]})
+        group = self.draw.choice(self._names(*VALUE_KEYS) + self._names("text") * 2)
+        return search and Groups(**self._query(), search=search, group=group, offset=self.draw.choice([0, 0, 0, 2]))
+
+    def _nearby(self) -> Call | None:
+        search = self.searches.near() if self.fits_one_answer else None
+        is_boosted = self.server.since("1.39") and self.draw.random() < 0.3
+        boost = {"path": ["n"], "operator": "LessThan", "valueInt": self.size // 2} if is_boosted else None
+        return search and Nearby(**self._query(), returned=self._returned(), search=search, boost=boost)
 
     def _key_walk(self) -> Call:
         if "objectTtlConfig" in self.definition:  # a page of only expired objects has no last key
@@ -233,34 +306,28 @@ class Calls:
         query = self._query()
         if draw.random() < 0.35:
             query["where"] = self.filters.negation()
-        if draw.random() < 0.3:
-            query |= self._search()
-        groups = [name for name in self._names("int") if name != "n"]
+        if draw.random() < 0.35:
+            kinds = [partial(self.searches.keywords, "AndCross"), self.searches.near]
+            query["search"] = draw.choice([*kinds, self.searches.hybrid] if self.fits_one_answer else kinds)()
         chance = draw.random()
-        if chance < 0.15 and groups:
-            query["group"] = draw.choice(groups)
-        elif chance < 0.3:
+        if chance < 0.2:
+            query |= {"group": draw.choice(self._names("int")), "most_groups": draw.choice([None, None, 3])}
+        elif chance < 0.35:
             query["measured"] = draw.choice(self._names("int", "number"))
+        elif chance < 0.45 and self._names("text"):
+            query["frequent"] = draw.choice(self._names("text"))
         return Count(**query)
 
-    def _search(self) -> Row:
-        draw = self.draw
-        texts = [item for item in self.filters.properties if item.get("indexSearchable")]
-        if texts and draw.random() < 0.6:
-            return {"keywords": (draw.choice(texts)["name"], " ".join(draw.sample(WORDS, 2)))}
-        if self.definition["vectorIndexType"] == "hfresh" or self.server.async_indexing:  # their results lag
-            return {}
-        # Halfway between two objects, because servers compute with 32 bits.
-        distances = sorted(map(distance_of, range(101)))
-        index = draw.randrange(10, 100)
-        if self.definition["vectorIndexType"] == "hnsw" and self.size > 60:  # a larger graph can miss an object
-            return {}
-        return {"distance": round((distances[index] + distances[index + 1]) / 2, 6)}
+    def _dry_run(self) -> Call | None:
+        return DryRun(where=self.filters.risky()) if self.fits_one_answer else None
 
     def _reader(self) -> Call:
         draw = self.draw
         where = draw.choice([None, self.filters.range(), self.filters.range(), self.filters.any(), self.filters.any()])
-        options: Row = {"batch_size": draw.choice([self.size // 8 + 2, self.size // 3, 1000])}
+        options: Row = {"batch_size": draw.choice([self.size // 6 + 2, self.size // 3, 1000])}
+        if draw.random() < 0.4:
+            names = [item["name"] for item in self.definition["properties"]]
+            options["properties"] = draw.sample(names, draw.randint(1, 3))
         has_vectors = draw.random() < 0.3
         if draw.random() < 0.5:
             return Iterate(where=where, options=options | ({"include": ["vector"]} if has_vectors else {}))

@@ -21,8 +21,8 @@ class Abilities:
     async_indexing: bool = False
     has_own_process: bool = True
     """False for a server that other tests use too. It has default settings, and is never restarted."""
-    mostly_hybrid: bool = False
-    """True if nearly all reads should be the pages of a hybrid search with a depth."""
+    mostly_searches: bool = False
+    """True if nearly all reads should be keyword, hybrid and vector searches."""
     mostly_exact: bool = False
     """True if nearly all calls should have `exact=True`."""
 
@@ -38,7 +38,7 @@ NOT_DRAWN = {
     "moduleConfig": "modules don't take part in filters and sorts; `queries.py` draws them",
     "vectorizer": "the same",
     "vectorConfig": "filters and sorts read no vector; `library.py` has named vectors",
-    "vectorIndexConfig": "tunes approximate searches, which have no exact answer",
+    "vectorIndexConfig": "tunes approximate searches, which have no exact answer. `histories.py` lowers one limit",
     "replicationConfig": "needs a cluster: see `ledger_on_cluster.py`",
     "invertedIndexConfig.bm25": "changes scores, not matches",
     "invertedIndexConfig.cleanupIntervalSeconds": "servers no longer use it",

@@ -55,6 +55,12 @@ class Exact(Call):
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         return self._inexact(before).problem(result, before, after)
 
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return self._inexact(before).wrong_objects(result, before, after)
+
+    def listing(self, contents: Contents) -> Call:
+        return self._inexact(contents).listing(contents)
+
     def plain(self, contents: Contents) -> Call | None:
         return self._inexact(contents).plain(contents)
 

@@ -6,18 +6,21 @@
     python -m tests.search.explore --only python --exact
     python -m tests.search.explore --case 100017
     python -m tests.search.explore --local
-    python -m tests.search.explore --only python --hybrid
+    python -m tests.search.explore --only python --searches
+    python -m tests.search.explore --only python --first --shrink 0
     python -m tests.search.explore --record
 
 It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
 calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.py`, `verdicts.py`):
 
 * Where the plain request is right, the client is, and an old client answers as a new one does.
+* Where it is wrong, the client gets no other objects wrong.
 * No write reaches an object that its filter does not mean.
 * Reported counts are true.
 * Local mode answers as the client does on the server, or one of them warns.
 
-`causes.py` lists the wrong answers that are accepted. Each other kind is printed once, as a program.
+In most cases, the client has lower thresholds (`lowered_thresholds.py`), so that small classes take the paths of large
+ones. `causes.py` lists the wrong answers that are accepted. Each other kind is printed once, as a program.
 If the server has both query APIs, half of the time is for comparing these with each other.
 """
 
@@ -35,6 +38,7 @@ from collections import Counter
 from contextlib import contextmanager
 from dataclasses import replace
 from itertools import count
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -129,7 +133,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--exact", action="store_true", help="draw mostly calls with exact=True")
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
-    parser.add_argument("--hybrid", action="store_true", help="draw mostly hybrid pages with a depth")
+    parser.add_argument("--searches", action="store_true", help="draw mostly keyword, hybrid and vector searches")
+    parser.add_argument("--first", action="store_true", help="stop at the first finding")
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()
     if arguments.local and arguments.maximum_results != 10_000:
@@ -159,7 +164,7 @@ def main() -> None:
 def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
     version = LOCAL_VERSION if arguments.local else arguments.version
     abilities = Abilities(version, arguments.maximum_results, arguments.async_indexing, not arguments.as_in_tests)
-    abilities = replace(abilities, mostly_hybrid=arguments.hybrid, mostly_exact=arguments.exact)
+    abilities = replace(abilities, mostly_searches=arguments.searches, mostly_exact=arguments.exact)
     if arguments.local:
         yield Exploration(None, abilities)
         return
@@ -182,13 +187,14 @@ def compare_with_python(arguments: argparse.Namespace, seconds: float) -> bool:
     """Run drawn cases, and print their outcomes. Return True if there are findings."""
     with new_exploration(arguments) as exploration:
         start = time.monotonic()
+        end = inf if arguments.case else start + seconds
         first = arguments.seed * CASES_OF_A_SEED
         rounds = (range(number, number + ROUND) for number in count(first, ROUND))
         for seeds in [arguments.case] if arguments.case else rounds:
-            for verdict in exploration.run(seeds):
+            for verdict in exploration.run(seeds, end=end, stops_at_first=arguments.first):
                 elapsed = time.monotonic() - start
                 print(f"{elapsed:4.0f} s, case {verdict.case.seed}: {verdict.outcome}: {verdict.cause}", flush=True)
-            if time.monotonic() - start > seconds:
+            if time.monotonic() > end or (arguments.first and exploration.findings):
                 break
         outcomes = exploration.outcomes
         print(

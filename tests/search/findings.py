@@ -7,11 +7,13 @@ import re
 import time
 from collections import Counter
 from dataclasses import replace
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from tests.search import program_parts
 from tests.search.calls import Call
 from tests.search.histories import CREATE, FLUSH, RESTART, Step, draw_case
+from tests.search.lowered_thresholds import LOWERED
 from tests.search.verdicts import FINDINGS, LOCAL, Run
 
 if TYPE_CHECKING:
@@ -35,11 +37,16 @@ class Exploration:
         self.outcomes = Counter[str]()
         self.findings: dict[tuple[str, str], list[Verdict]] = {}
 
-    def run(self, seeds: Iterable[int]) -> list[Verdict]:
-        """Run some cases, and return the findings that start a new group."""
+    def run(self, seeds: Iterable[int], *, end: float = inf, stops_at_first: bool = False) -> list[Verdict]:
+        """Run some cases, and return the findings that start a new group. `end` is a time of `time.monotonic`."""
         runs = [Run(draw_case(seed, self.server), self.url, self.server) for seed in seeds]
-        self._finish(runs)
-        self.cases += len(runs)
+
+        def is_over() -> bool:
+            verdicts = (verdict for run in runs for verdict in run.verdicts)
+            return time.monotonic() > end or (stops_at_first and any(each.outcome in FINDINGS for each in verdicts))
+
+        self._finish(runs, is_over)
+        self.cases += sum(bool(run.verdicts) for run in runs)
         new = []
         for verdict in (verdict for run in runs for verdict in run.verdicts):
             self.outcomes[verdict.outcome] += 1
@@ -50,13 +57,17 @@ class Exploration:
                 group.append(verdict)
         return new
 
-    def _finish(self, runs: list[Run]) -> None:
+    def _finish(self, runs: list[Run], is_over: Callable[[], bool] = lambda: False) -> None:
         """Run each case until it has to wait. The cases share their pauses and restarts, which take seconds."""
-        ready = [run.steps() for run in runs]
+        begun = ready = [run.steps() for run in runs]
         waiting: dict[str, list[Iterator[str]]] = {FLUSH: [], RESTART: []}
         flushed_at = 0.0
         while ready:
             for steps in ready:
+                if is_over():
+                    for each in begun:
+                        each.close()
+                    return
                 if need := next(steps, None):
                     waiting[need].append(steps)
                     if need == FLUSH:
@@ -94,8 +105,8 @@ class Exploration:
             options.append("--exact")
         if not server.has_own_process:
             options.append("--as-in-tests")
-        if server.mostly_hybrid:
-            options.append("--hybrid")
+        if server.mostly_searches:
+            options.append("--searches")
         return f"python -m tests.search.explore {' '.join(options)}"
 
     def _shrunk(self, verdict: Verdict, end: float) -> Verdict:
@@ -129,7 +140,7 @@ def _gist(text: str) -> list[str]:
 
 
 def _without_much(case: Case) -> Iterator[Case]:
-    """Yield the case without its reads, its waits, its first classes, and its writes by a filter."""
+    """Yield the case without its reads, its waits, its first classes, its writes by a filter, and its patches."""
     *earlier, last = case.steps
     templates = [step.template if isinstance(step, Step) else "" for step in earlier]
     created = max(index for index, template in enumerate(templates) if CREATE in template)
@@ -141,6 +152,10 @@ def _without_much(case: Case) -> Iterator[Case]:
     ):
         if len(kept) < len(earlier):
             yield case.with_steps([*kept, last])
+    if case.has_low_thresholds:
+        yield replace(case, has_low_thresholds=False)
+    if case.hides_definitions:
+        yield replace(case, hides_definitions=False)
 
 
 def _without_a_step(case: Case) -> Iterator[Case]:
@@ -202,6 +217,10 @@ def program(verdict: Verdict) -> str:
         return f"# The program is too long: add --shrink 60 to that command. Its last step:\n{verdict.codes[-1]:.1000}"
     if "TENANT = 'shop'" not in body:
         body = re.sub(r"\n *if TENANT:\n.*", "", body)
+    if verdict.case.has_low_thresholds:
+        body = f"lowered({LOWERED})\n{body}"
+    if verdict.case.hides_definitions:
+        body = f"without_definitions().start()\n{body}"
     parts: dict[str, str] = {}
     for name, function in reversed(vars(program_parts).items()):
         if inspect.isfunction(function) and re.search(rf"(?<![\w.]){name}\(", body + "".join(parts.values())):
@@ -213,4 +232,6 @@ def program(verdict: Verdict) -> str:
         "other.schema.delete_class(NAME)"
     )
     end = "print(result)" if isinstance(verdict.case.steps[-1], Call) else ""
-    return "\n".join(["import sys, time, uuid, weaviate\n", *reversed(parts.values()), start, body, end])
+    return "\n".join(
+        ["import contextlib, sys, time, unittest.mock, uuid, weaviate\n", *reversed(parts.values()), start, body, end]
+    )

@@ -22,6 +22,9 @@ RESTART = "restart()"
 FLUSH = "wait_for_flush()"
 CREATE = "other.schema.create_class({'class': NAME} | DATA)"
 
+RESCORE_LIMIT = 110
+"""A limit for the results of an hfresh index that the largest classes exceed."""
+
 
 @dataclass(frozen=True)
 class Step:
@@ -40,6 +43,10 @@ class Step:
 class Case:
     seed: int
     query_api: str
+    has_low_thresholds: bool
+    """True if the client has the thresholds of `lowered_thresholds.py`."""
+    hides_definitions: bool
+    """True if the workarounds can't read the definition of the class."""
     steps: tuple[Step | Call, ...]
 
     def with_steps(self, steps: Any) -> Case:
@@ -49,7 +56,13 @@ class Case:
 def draw_case(seed: int, server: Abilities) -> Case:
     draw = Random(seed)
     query_api = draw.choice(["graphql", "search", "auto"] if server.since("1.39") else ["graphql", "auto"])
-    return Case(seed, query_api, tuple(History(draw, server).draw_steps()))
+    return Case(
+        seed,
+        query_api,
+        has_low_thresholds=draw.random() < 0.7,
+        steps=tuple(History(draw, server).draw_steps()),
+        hides_definitions=draw.random() < 0.1,
+    )
 
 
 class History:
@@ -59,7 +72,7 @@ class History:
         self.draw = draw
         self.server = server
         self.steps: list[Step | Call] = []
-        self.size = draw.choice([8, 8, 25, 25, 60, 60, 220])
+        self.size = draw.choice([8, 8, 8, 25, 25, 25, 25, 60, 60, 220])
         self.missing = draw.choice([0, 0.15, 0.15, 0.5])
         self.has_upper_case = draw.random() < 0.15
         self.definition: Row = {}
@@ -117,6 +130,9 @@ class History:
 
     def _create(self, before: str) -> None:
         self.definition = draw_class(self.draw, self.server)
+        if self.definition["vectorIndexType"] == "hfresh" and self.draw.random() < 0.5:
+            self.size = 220
+            self.definition["vectorIndexConfig"] = {"rq": {"rescoreLimit": RESCORE_LIMIT}}
         template = f"{before}{CREATE}\nTENANT = None"
         has_tenants = "multiTenancyConfig" in self.definition
         if has_tenants:
@@ -204,7 +220,8 @@ class History:
 
     def _make_read_only(self) -> None:
         self.steps.append(Step("set_shard(other, NAME, TENANT, 'READONLY')"))
-        self._read(2)
+        reads = [self._calls().read() for _ in range(2)]
+        self.steps += [call for call in reads if not call.writes]  # a dry run does not list that shard's objects
         self.steps.append(self._calls().write(may_fail=True))
         self.steps.append(Step("set_shard(other, NAME, TENANT, 'READY')"))
 

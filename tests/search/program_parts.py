@@ -1,6 +1,8 @@
 """The functions that drawn programs call. A printed program includes the source of those that it needs."""
 
+import contextlib
 import time
+import unittest.mock
 import uuid
 
 
@@ -66,6 +68,32 @@ def reload_tenant(client, name, tenant):
 def set_shard(client, name, tenant, status):
     shard = tenant or min(each["name"] for each in client.schema.get_class_shards(name))
     client.schema.update_class_shard(name, status, shard)
+
+
+def wait_for_vectors(client, name):
+    """Wait until an index that is filled in the background has all vectors."""
+    for _ in range(600):
+        if not any(shard.get("vectorQueueSize") for shard in client.schema.get_class_shards(name)):
+            return
+        time.sleep(0.05)
+    raise AssertionError("the vector index is not filled")
+
+
+def lowered(thresholds):
+    """Give the client's thresholds other values, until the result is closed."""
+    stack = contextlib.ExitStack()
+    for name, value in thresholds.items():
+        stack.enter_context(unittest.mock.patch(name, value))
+    return stack
+
+
+def without_definitions():
+    """Let the workarounds find no class definition, as with a role that lacks read_collections."""
+
+    def find_class(*_, **__):
+        yield from ()
+
+    return unittest.mock.patch("weaviate._query.look_ups.find_class", find_class)
 
 
 def wait_for_flush():

@@ -1,13 +1,18 @@
 """A few drawn classes, histories and calls, checked against plain Python. `explore.py` runs many more."""
 
+import warnings
 from random import Random
 from typing import get_args, get_type_hints, is_typeddict
 
 import pytest
 from weaviate_rest import definitions, settings
 
+from tests.search import program_parts
+from tests.search.calls import Iterate, Page
 from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, Abilities, draw_class
 from tests.search.findings import Exploration
+from tests.search.histories import CREATE, Case, Step
+from tests.search.verdicts import OTHERWISE_WRONG, Run
 from tests.servers import NEWEST
 
 
@@ -41,6 +46,46 @@ def test_exact_calls_of_local_mode_are_those_of_plain_python():
     exploration.run(range(2))
 
     assert_no_findings(exploration)
+
+
+def outcome_of(call, stars, url=None, version=LOCAL_VERSION):
+    """Judge a call on 30 objects, of which every third has no stars. `stars` are the settings of that property."""
+    properties = [{"name": "n", "dataType": ["int"]}, {"name": "stars", "dataType": ["int"], **stars}]
+    rows = [{"n": n, "stars": n % 5} if n % 3 else {"n": n} for n in range(30)]
+    steps = (
+        Step(f"{CREATE}\nTENANT = None", {"properties": properties}),
+        Step("write(other, NAME, TENANT, DATA)", rows),
+        call,
+    )
+    case = Case(1_000_000, "auto", has_low_thresholds=True, hides_definitions=False, steps=steps)
+    run = Run(case, url, Abilities(version, has_own_process=False), with_local=False)
+    assert list(run.steps()) == []
+    return run.verdicts[-1].outcome
+
+
+def test_a_small_class_is_scanned_like_a_large_one(weaviate_server, monkeypatch):
+    call = Iterate(where={"path": ["stars"], "operator": "LessThan", "valueInt": 3}, options={"batch_size": 5})
+    assert outcome_of(call, {}, weaviate_server.url, weaviate_server.version) == "right"
+
+    monkeypatch.setattr("weaviate.data.range_scan.order_value", lambda value, _: value or 0)
+
+    assert outcome_of(call, {}, weaviate_server.url, weaviate_server.version) == "worse than plain"
+
+
+@pytest.mark.parametrize("warns", [False, True])
+def test_a_known_fault_of_the_server_excuses_no_other_wrong_object(warns, monkeypatch):
+    only_range_index = {"indexFilterable": False, "indexRangeFilters": True}
+    call = Page(where={"path": ["stars"], "operator": "NotEqual", "valueInt": 3}, limit=100)
+    assert outcome_of(call, only_range_index) == "known: NotEqual with only a range index"
+
+    def without_first_row(client, query):
+        if warns:
+            warnings.warn("something else", stacklevel=1)
+        return program_parts.rows_of(query.do())[1:]
+
+    monkeypatch.setattr(program_parts, "built", without_first_row)
+
+    assert outcome_of(call, only_range_index) == OTHERWISE_WRONG
 
 
 def described_settings(description, prefix=""):

@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import time
 import warnings
-from contextlib import ExitStack, redirect_stdout, suppress
-from dataclasses import dataclass, field
+from contextlib import ExitStack, nullcontext, redirect_stdout, suppress
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 import weaviate
 from tests.search import program_parts
-from tests.search.calls import Call, Count, Page, touched, uuids_of, values_of
+from tests.search.aggregate_calls import Count
+from tests.search.calls import Call, uuids_of, values_of
 from tests.search.causes import Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
+from tests.search.lowered_thresholds import LOWERED
 from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
     from tests.search.drawn_classes import Abilities
     from tests.search.histories import Case
@@ -26,14 +28,18 @@ if TYPE_CHECKING:
 
 WORSE = "worse than plain"
 WRONG = "wrong, as plain is"
+OTHERWISE_WRONG = "wrong in another way than plain"
 WRONG_WRITE = "wrong write"
 WRONG_WRITE_OF_SERVER = "wrong write, as plain is"
 WRONG_COUNT = "wrong count"
 STALE = "old client differs"
 LOCAL = "local mode differs"
 FAILED_STEP = "history failed"
-FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, STALE, WRONG, LOCAL, FAILED_STEP)
+FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, OTHERWISE_WRONG, STALE, WRONG, LOCAL, FAILED_STEP)
 """The outcomes that fail a run, the worst first."""
+
+SLOW = "Slow query"
+"""The beginning of the warning about a slow workaround, which excuses no wrong answer."""
 
 LOCAL_CLEAN_UP = 50
 """The seconds after which local mode is no longer compared for a class with expiry. It cleans up after a minute."""
@@ -59,6 +65,8 @@ class Answer:
     error: str | None
     problem: str | None
     warned: frozenset[str]
+    """The warnings that say that the result may be wrong."""
+    wrong_objects: frozenset[str]
 
     @property
     def is_right(self) -> bool:
@@ -89,6 +97,8 @@ class Stage:
         self.server = server
         self.name = f"Case{case.seed}"
         self.query_api = case.query_api
+        self.thresholds = LOWERED if case.has_low_thresholds else {}
+        self.hides_definitions = case.hides_definitions
         self.client = self.connect()
         self.other = weaviate.Client(url) if url else self.client
         self.variables = vars(program_parts) | {"weaviate": weaviate, "NAME": self.name, "other": self.other}
@@ -112,7 +122,8 @@ class Stage:
 
     def _execute(self, code: str, client: weaviate.Client) -> Any:
         self.variables |= {"client": client, "result": None}
-        with redirect_stdout(None):  # batches print their failures
+        hidden = program_parts.without_definitions() if self.hides_definitions else nullcontext()
+        with program_parts.lowered(self.thresholds), hidden, redirect_stdout(None):  # batches print their failures
             exec(code, self.variables)
         return self.variables["result"]
 
@@ -126,9 +137,11 @@ class Stage:
                 error = f"{type(raised).__name__}: {raised}"
         if call.writes:
             self._contents = None
+        texts = (str(each.message) for each in caught if issubclass(each.category, UserWarning))
+        warned = frozenset(text for text in texts if not text.startswith(SLOW))
         problem = None if error else call.problem(result, before, self.contents())
-        warned = frozenset(str(each.message) for each in caught if issubclass(each.category, UserWarning))
-        return Answer(result, error, problem, warned)
+        wrong = call.wrong_objects(result, before, self.contents()) - before.expired if problem else ()
+        return Answer(result, error, problem, warned, frozenset(wrong))
 
     def contents(self) -> Contents:
         if self._contents is None:
@@ -242,7 +255,7 @@ class Run:
             self._twin = None
         outcome, text = self._judge(call)
         shown = call
-        if outcome in (WORSE, WRONG, LOCAL) and not call.writes:
+        if outcome in (WORSE, OTHERWISE_WRONG, WRONG, LOCAL) and not call.writes:
             shown, text = self._simplest(call, outcome, text)
         given = Circumstances(shown, before, self._facts)
         if fault := known_fault(given, self.server, outcome, text):
@@ -291,15 +304,31 @@ class Run:
                 return ours, STALE, f"by the old client, the call {ours}; by a new one, it {new}"
         if ours.is_right:
             return ours, "right", ""
+        outcome, text = self._blame(call, ours)
+        if outcome in FINDINGS:  # answers change while a server writes its files
+            again = [stage.answer(call) for _ in range(4)]
+            wrong = [each for each in again if not each.is_right]
+            if not wrong:
+                outcome = "wrong for a moment"
+            elif outcome == OTHERWISE_WRONG:
+                outcome, text = self._blame(call, wrong[-1])
+        return ours, outcome, text
+
+    def _blame(self, call: Call, ours: Answer) -> tuple[str, str]:
+        """Return the outcome of a read that is not right, and a text that explains it."""
+        stage = self._stage
+        contents = stage.contents()
         plain = self._plain(call)
-        if isinstance(call, Count) and plain and plain.is_right and not ours.error:
-            # An object too many and a missing one give the right count by chance.
-            matches = stage.answer(Page(where=call.where, limit=self.server.maximum_results, way="plain"), stage.other)
-            plain = matches if matches.problem else plain
-        outcome = _outcome(ours, plain)
-        if outcome in FINDINGS and all(stage.answer(call).is_right for _ in range(4)):
-            outcome = "wrong for a moment"  # as while a server writes its files
-        return ours, outcome, f"the call {ours}; the plain request {plain or 'does not exist'}"
+        listing = call.listing(contents)
+        listed = stage.answer(listing, stage.other)
+        if isinstance(call, Count) and plain and plain.is_right and listed.problem and not ours.error:
+            plain = listed  # an object too many and a missing one give the right count by chance
+        disputed = listed.wrong_objects.union(plain.wrong_objects if plain else ())
+        # A workaround may put some of these objects right. A page or a count does not show which.
+        remaining = stage.answer(replace(listing, way="built")).wrong_objects if disputed else disputed
+        choices = [disputed, disputed & ours.wrong_objects, disputed & remaining]
+        is_same = bool(plain and plain.result == ours.result) or _is_explained(call, ours, choices, contents, contents)
+        return _outcome(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
 
     def _is_steady(self, call: Call, first: Answer) -> bool:
         """Return True if new clients always get the same, and the old one never. Some faults come and go."""
@@ -320,7 +349,7 @@ class Run:
         text = f"the call {ours}; {of_plain}"
         if after.neighbors != before.neighbors:
             return ours, WRONG_WRITE, "the call changes the objects of another tenant"
-        if harmed := set(touched(before, after)) - call.meant(before):
+        if harmed := call.reached(ours.result, before, after) - call.meant(before):
             is_servers = plain is not None and not plain.error and harmed <= set(uuids_of(plain.result))
             text = f"the call reaches {numbers_of(sorted(harmed), before)}, which it does not mean; {of_plain}"
             return ours, WRONG_WRITE_OF_SERVER if is_servers else WRONG_WRITE, text
@@ -330,16 +359,33 @@ class Run:
             return ours, "refused", text
         if (ours.problem or "").startswith("reports") and (plain is None or plain.is_right):
             return ours, WRONG_COUNT, text
-        return ours, _outcome(ours, plain) if plain else WORSE, text
+        if plain is None:
+            return ours, WORSE, text
+        is_same = _is_explained(call, ours, [plain.wrong_objects & ours.wrong_objects], before, after)
+        return ours, _outcome(ours, plain, is_same=is_same), text
 
 
-def _outcome(ours: Answer, plain: Answer | None) -> str:
-    """Return the outcome of an answer that is not right."""
+def _is_explained(
+    call: Call, answer: Answer, choices: Iterable[frozenset[str]], before: Contents, after: Contents
+) -> bool:
+    """Return True if an answer would be right if the server misjudged just one of these sets of objects."""
+    if answer.error:
+        return False
+    return any(not call.problem(answer.result, replace(before, misjudged=each), after) for each in choices if each)
+
+
+def _outcome(ours: Answer, plain: Answer | None, *, is_same: bool) -> str:
+    """Return the outcome of an answer that is not right.
+
+    `is_same` is True if plain requests get all of its wrong objects wrong too. Without that, a warning is no excuse.
+    """
     if plain and plain.is_right:
         return WORSE
     if ours.error:
         is_deliberate = not ours.error.startswith(_CRASHES)
         return "refused" if is_deliberate else WORSE
+    if not is_same:
+        return OTHERWISE_WRONG
     return "warned" if ours.warned else WRONG
 
 

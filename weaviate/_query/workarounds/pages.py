@@ -36,6 +36,12 @@ _SAMPLE = 400
 _MOST_ABOVE = 5000
 """Keyset pagination in descending order is cheap while at most this number of objects precede the page."""
 
+_SPARE_MATCHES = 10
+"""The number of matches beyond the end of a page that a bound on the uuids is meant to include."""
+
+_FEWEST_BITS = 4
+"""A bound on the uuids is worth a request only if at most one in `2**_FEWEST_BITS` uuids is below it."""
+
 _COMPLEMENTS = {"LessThan": "GreaterThanEqual", "LessThanEqual": "GreaterThan"}
 
 
@@ -177,8 +183,8 @@ class PageOfShards(Workaround):
         size = yield from self.server.count()
         if size <= 2 * FEW:
             return []
-        bits = (size // (4 * (end + 10))).bit_length() - 1
-        return [_uuid_prefix_bound(each) for each in range(min(bits, 28), 3, -3)]
+        bits = (size // (4 * (end + _SPARE_MATCHES))).bit_length() - 1
+        return [_uuid_prefix_bound(each) for each in range(min(bits, 28), _FEWEST_BITS - 1, -3)]
 
 
 def _uuid_prefix_bound(bits: int) -> str:

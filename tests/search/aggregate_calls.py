@@ -1,0 +1,105 @@
+"""The calls that aggregate: counts, groups, sums, and the most frequent texts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from tests.search.calls import Call
+from tests.search.search_calls import Nearby
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from tests.search.plain_answers import Contents, Row
+    from tests.search.searches import Search
+
+DEFAULT_OCCURRENCES = 5
+
+
+@dataclass(frozen=True, kw_only=True)
+class Count(Call):
+    """An aggregate. It may have a search, and groups or the metrics of a property."""
+
+    search: Search | None = None
+    group: str | None = None
+    most_groups: int | None = None
+    measured: str | None = None
+    """A number to add up."""
+    frequent: str | None = None
+    """A text whose most frequent values are counted."""
+
+    def matches(self, contents: Contents) -> dict[str, Row]:
+        return self.search.matches(self.where, contents) if self.search else super().matches(contents)
+
+    def plain(self, contents: Contents) -> Call | None:
+        return None if self.search and self.search.kind == "bm25" else super().plain(contents)
+
+    def listing(self, contents: Contents) -> Call:
+        if self.search and self.search.kind == "near_vector":
+            return Nearby(where=self.where, search=self.search, way="plain")
+        return super().listing(contents)
+
+    def simpler(self) -> Iterator[Call]:
+        yield from super().simpler()
+        for name in ("search", "most_groups", "group", "measured", "frequent"):
+            if getattr(self, name):
+                yield replace(self, **{name: None})
+
+    def code(self, contents: Contents) -> str:
+        start = self.search.preparation(contents) if self.search else ""
+        query = "query.with_meta_count()"
+        if self.search:
+            query += self.search.code()
+        if self.search and self._needs_object_limit(self.search):
+            query += f".with_object_limit({contents.maximum_results})"
+        if self.group:
+            query += f".with_group_by_filter([{self.group!r}]).with_fields('groupedBy {{ value }}')"
+        if self.group and self.most_groups:
+            query += f".with_limit({self.most_groups})"
+        if self.measured:
+            query += f".with_fields('{self.measured} {{ count sum }}')"
+        if self.frequent:
+            query += f".with_fields('{self.frequent} {{ topOccurrences {{ value occurs }} }}')"
+        return f"{start}{self._query('aggregate(NAME)')}\nresult = {self.way}(client, {query})"
+
+    def _needs_object_limit(self, search: Search) -> bool:
+        """Without one, a plain search within a distance may never end, and 1.39 refuses a hybrid one with alpha 1."""
+        return search.arguments.get("alpha") == 1 or (search.kind == "near_vector" and self.way == "plain")
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        rows = list(self.matches(before).values())
+        living = [row for row in rows if row["_id"] not in before.expired]
+        problem = self._figures_problem(result, rows)
+        return problem and self._figures_problem(result, living) and problem
+
+    def _figures_problem(self, result: Any, rows: list[Row]) -> str | None:
+        if self.group:
+            counts = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
+            return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups)
+        (figures,) = result
+        got = [figures["meta"]["count"]]
+        wanted = [len(rows)]
+        if self.measured:
+            values = _values(rows, self.measured)
+            got += [figures[self.measured]["count"] or 0, figures[self.measured]["sum"] or 0]
+            wanted += [len(values), sum(values)]
+        if got != wanted:
+            return f"has other figures: {got}, not {wanted}"
+        if self.frequent:
+            counts = {each["value"]: each["occurs"] for each in figures[self.frequent]["topOccurrences"] or ()}
+            return _largest_problem(counts, Counter(_values(rows, self.frequent)), DEFAULT_OCCURRENCES)
+        return None
+
+
+def _values(rows: list[Row], name: str) -> list[Any]:
+    return [row[name] for row in rows if name in row]
+
+
+def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None) -> str | None:
+    """Say what is wrong with the counts of the `most` frequent values. Among equal counts, any values may be chosen."""
+    largest = [count for _, count in wanted.most_common(most)]
+    if counts.items() <= wanted.items() and sorted(counts.values(), reverse=True)[:most] == largest:
+        return None
+    return f"has other figures: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"

@@ -1,0 +1,176 @@
+"""The calls that return the results of a search: its pages, its groups, and all objects within a distance."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any
+
+from tests.search.calls import Get, uuids_of
+from tests.search.plain_answers import numbers_of, set_problem
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from tests.search.calls import Call
+    from tests.search.plain_answers import Contents, Row
+    from tests.search.searches import Search
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchCall(Get):
+    search: Search
+
+    def matches(self, contents: Contents) -> dict[str, Row]:
+        return self.search.matches(self.where, contents)
+
+    def _start(self, contents: Contents) -> str:
+        return f"{self.search.preparation(contents)}{self._get()}\n"
+
+
+@dataclass(frozen=True, kw_only=True)
+class DepthWalk(SearchCall):
+    """All pages of one ranking, with its total and its facets. The plain request reads the ranking as one page."""
+
+    depth: int
+    pages: int
+    group: str | None = None
+
+    def simpler(self) -> Iterator[Call]:
+        yield from super().simpler()
+        if self.group:
+            yield replace(self, group=None)
+
+    def code(self, contents: Contents) -> str:
+        get = f"{self._start(contents)}query.with_additional('score')\n"
+        if self.way == "plain":
+            return f"{get}result = {{'rows': plain(client, query{self.search.code()}.with_limit({self.depth}))}}"
+        search = self.search.code(depth=self.depth)
+        limit = min(len(self.matches(contents)), self.depth) // self.pages + 1
+        code = (
+            f"{get}query{search}\n"
+            "result = {'rows': []}\n"
+            f"for offset in range(0, {limit * self.pages}, {limit}):\n"
+            f"    result['rows'] += {self.way}(client, query.with_limit({limit}).with_offset(offset))\n"
+            f"{self._query('aggregate(NAME)')}\n"
+            f"query{search}.with_meta_count()\n"
+            f"result['total'] = {self.way}(client, query)[0]['meta']['count']"
+        )
+        if self.group:
+            facets = f"query.with_group_by_filter([{self.group!r}]).with_fields('groupedBy {{ value }}')"
+            code += f"\nresult['facets'] = {self.way}(client, {facets})"
+        return code
+
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        found = set(uuids_of(result["rows"]))
+        matches = self.matches(before).keys()
+        return found ^ matches if len(found) < self.depth else found - matches
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        matches, found = self.matches(before), uuids_of(result["rows"])
+        if problem := set_problem(found, matches, before, is_whole=len(matches) <= self.depth):
+            return problem
+        most = min(len(matches), self.depth)
+        expired = len(before.expired & matches.keys())
+        if not most - expired <= len(found) <= most:
+            return f"has another length: {len(found)}, not {most}"
+        scores = [float(row["_additional"]["score"]) for row in result["rows"]]
+        if any(later > earlier + 1e-6 for earlier, later in pairwise(scores)):
+            return f"is not in order: {numbers_of(found, before)}"
+        if not len(found) <= result.get("total", len(found)) <= min(len(found) + expired, most):
+            return f"has another total: {result.get('total')}, but its pages have {len(found)} objects"
+        if "facets" in result and not expired:
+            facets = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result["facets"]}
+            counted = Counter(matches[key][self.group] for key in found if self.group in matches[key])
+            if facets != counted:
+                return f"has other facets: {facets}, not {dict(counted)}"
+        rows = [row | {"_additional": {"id": row["_additional"]["id"]}} for row in result["rows"]]
+        return self._rows_problem(rows, before)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchWalk(SearchCall):
+    """All pages of a search without a depth. Together they have each match once, or the client warns."""
+
+    pages: int
+    autocut: int | None = None
+
+    def code(self, contents: Contents) -> str:
+        limit = len(self.matches(contents)) // self.pages + 1
+        autocut = f".with_autocut({self.autocut})" if self.autocut else ""
+        return (
+            f"{self._start(contents)}query{self.search.code()}{autocut}\n"
+            "result = []\n"
+            f"for offset in range(0, {limit * self.pages}, {limit}):\n"
+            f"    result += {self.way}(client, query.with_limit({limit}).with_offset(offset))"
+        )
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        return self._walk_problem(result, self.matches(before), before)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Nearby(SearchCall):
+    """All objects within a distance. Only the plain request and a boosted one have a limit."""
+
+    boost: Row | None = None
+    """A filter for the objects that rank higher."""
+
+    def code(self, contents: Contents) -> str:
+        query = f"query{self.search.code()}"
+        if self.boost:
+            query += f".with_boost({{'conditions': [{{'filter': {self.boost}}}]}})"
+        if self.boost or self.way == "plain":
+            query += f".with_limit({_room_for_all(contents)})"
+        return f"{self._start(contents)}result = {self.way}(client, {query})"
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        return self._walk_problem(result, self.matches(before), before)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Groups(SearchCall):
+    """All results of a search, grouped by a property. An object without a value may be in no group."""
+
+    group: str
+    offset: int = 0
+
+    def code(self, contents: Contents) -> str:
+        room = _room_for_all(contents) - self.offset
+        query = (
+            f"query{self.search.code()}.with_group_by([{self.group!r}], {room}, {room}).with_limit({room})"
+            f".with_additional('group {{ count hits {{ {self.group} _additional {{ id }} }} }}')"
+        )
+        if self.offset:
+            query += f".with_offset({self.offset})"
+        return f"{self._start(contents)}result = [row['_additional']['group'] for row in {self.way}(client, {query})]"
+
+    def _grouped(self, uuids: Any, contents: Contents) -> list[str]:
+        """Return the uuids without those of the objects that need no group."""
+        return [key for key in uuids if key not in contents.rows or contents.rows[key].get(self.group, "") != ""]
+
+    def _found(self, result: Any, contents: Contents) -> list[str]:
+        return self._grouped(uuids_of([hit for group in result for hit in group["hits"]]), contents)
+
+    def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
+        return set(self._found(result, before)) ^ set(self._grouped(self.matches(before), before))
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        matches = {key: before.rows[key] for key in self._grouped(self.matches(before), before)}
+        if problem := set_problem(self._found(result, before), matches, before):
+            return problem
+        seen = set()
+        for group in result:
+            keys = self._grouped(uuids_of(group["hits"]), before)
+            values = {matches[key][self.group] for key in keys}
+            if len(values) > 1 or values & seen:
+                return f"has other groups: one has {numbers_of(keys, before)}, with the values {sorted(values)}"
+            if group["count"] != len(group["hits"]):
+                return f"has another count: {group['count']} for {len(group['hits'])} hits"
+            seen |= values
+        return None
+
+
+def _room_for_all(contents: Contents) -> int:
+    return min(len(contents.rows) + 10, contents.maximum_results)
