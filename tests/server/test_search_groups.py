@@ -42,6 +42,17 @@ def test_keyword_and_hybrid_searches_have_the_groups_of_a_vector_search(client, 
     assert groups(query.with_bm25("tides")) == groups(near.with_limit(4)) != []
 
 
+@pytest.mark.since("1.30")
+def test_the_groups_of_a_hybrid_search_have_the_objects_without_the_keywords(client, names):
+    query = client.query.get(names[0]).with_hybrid("bread", vector=[1.0, 0.0]).with_group_by(["source"], 3, 2)
+
+    found = rows(query.with_additional("group { count groupedBy { value } }"))
+
+    groups = [row["_additional"]["group"] for row in found]
+    assert {group["groupedBy"]["value"]: group["count"] for group in groups} == {"s0": 2, "s1": 2, "s2": 1}
+    assert all(row.keys() == {"_additional"} for row in found)
+
+
 def test_the_hits_can_select_the_reference_that_they_are_grouped_by(client, names):
     chunk, document = names
     later = '{path: ["text"], operator: Equal, valueText: "rise"}'

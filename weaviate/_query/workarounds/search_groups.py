@@ -59,6 +59,8 @@ class KeywordGroups(Workaround):
     Symptom: the server forms no groups, or fails if the hits select the cross-reference that they are grouped by.
     Remedy: search without groups for only the uuids and that property, group the results in the client, and read the
     hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
+    Over GraphQL, a hybrid search also loses the results of its vector part unless the query selects the property, so
+    the client selects it.
     Cost: one lookup of the class definition, and usually a second request.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L145-L169
     """
@@ -81,6 +83,8 @@ class KeywordGroups(Workaround):
             property_ = properties_by_name(definition).get(name)
             if property_ and _can_group(request, property_):
                 return (yield from _group_in_client(request, property_))
+            if "hybrid" in request.arguments and request.arguments["hybrid"].get("alpha") != 0:
+                request = request.selecting((yield from self.server.selectable([name])))
         rows = yield from rows_of(request)
         if rows:
             return rows

@@ -84,7 +84,7 @@ class ObjectSearch:
         With `filterExpiredObjects`, expired objects are removed after pagination, as on the server. `is_returned`
         returns True for the name of a property that the query returns.
         """
-        results, settings = self.all_results(), self.collection.time_to_live
+        results, settings = self.all_results(is_returned), self.collection.time_to_live
         if not settings.get("filterExpiredObjects"):
             return results
         now = self.server.store.now()
@@ -95,14 +95,14 @@ class ObjectSearch:
             self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
 
-    def all_results(self) -> Sequence[Row | grouping.RowGroup]:
+    def all_results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
         """Run the search that the arguments ask for."""
         if self.near is not None:
             return self.near_results(self.near)
         if self.arguments.get("bm25") is not None:
             return self.keyword_results(self.arguments["bm25"])
         if self.arguments.get("hybrid") is not None:
-            return self.hybrid_results(self.arguments["hybrid"])
+            return self.hybrid_results(self.arguments["hybrid"], is_returned)
         rows = self.listing()
         self.check_references(rows)
         return self.merged(rows)
@@ -204,8 +204,13 @@ class ObjectSearch:
             ]
         )
 
-    def hybrid_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.RowGroup]:
-        """Run a hybrid search. With `groupBy`, only objects that match the keywords are grouped, as on the server."""
+    def hybrid_results(
+        self, argument: Mapping[str, Any], is_returned: Callable[[str], bool]
+    ) -> Sequence[Row | grouping.RowGroup]:
+        """Run a hybrid search.
+
+        As on the server, objects that lack the keywords are grouped only if the query returns the grouping property.
+        """
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
         check_targets(self.collection, argument.get("targetVectors") or argument.get("targets") or ())
@@ -250,7 +255,8 @@ class ObjectSearch:
         ]
         if self.arguments.get("groupBy") is None:
             return rows
-        return self.grouped([row for row in rows if row.stored.document in having])
+        groups_all = all(map(is_returned, sequence(self.arguments["groupBy"]["path"])))
+        return self.grouped([row for row in rows if groups_all or row.stored.document in having])
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
         """Prepare a keyword search."""
