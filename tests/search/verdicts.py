@@ -251,9 +251,11 @@ class Run:
             return
         if self._twin and _values(self._twin.contents()) != _values(before):
             self._twin = None  # after a wrong write, or one to a read-only shard, which has other objects there
+        outcome, text = self._judge(call)
         if "objectTtlConfig" in before.definition and time.monotonic() - self._start > LOCAL_CLEAN_UP:
             self._twin = None
-        outcome, text = self._judge(call)
+            if outcome in FINDINGS and (self.url is None or outcome == LOCAL):
+                outcome = "too late for local mode"
         shown = call
         if outcome in (WORSE, OTHERWISE_WRONG, WRONG, LOCAL) and not call.writes:
             shown, text = self._simplest(call, outcome, text)
