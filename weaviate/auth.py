@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
-from typing import TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.warnings import Warnings
 
 SCOPES: TypeAlias = str | list[str] | tuple[str, ...]
 Secret: TypeAlias = str | Callable[[], str | Awaitable[str]]
+
+# The constructors take a `Secret`. Their attributes are `str | Any`, so that programs can read them as `str`.
 
 
 @dataclass
@@ -26,7 +28,11 @@ class AuthApiKey:
     AuthApiKey()
     """
 
-    api_key: Secret = field(repr=False)
+    api_key: str | Any = field(repr=False)
+
+    if TYPE_CHECKING:
+
+        def __init__(self, api_key: Secret) -> None: ...
 
 
 @dataclass
@@ -40,9 +46,13 @@ class AuthBearerToken:
     `expires_in`. For `AsyncClient`, it may be a coroutine function.
     """
 
-    access_token: Secret = field(repr=False)
+    access_token: str | Any = field(repr=False)
     expires_in: int = 60
     refresh_token: str | None = field(default=None, repr=False)
+
+    if TYPE_CHECKING:
+
+        def __init__(self, access_token: Secret, expires_in: int = ..., refresh_token: str | None = ...) -> None: ...
 
     def __post_init__(self) -> None:
         if callable(self.access_token) and self.refresh_token is not None:

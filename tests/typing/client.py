@@ -19,7 +19,8 @@ from weaviate.gql.query import Query
 from weaviate.schema.crud_schema import Schema
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Awaitable, Callable, Mapping
+    from pathlib import Path
 
     from weaviate_rest import Transport
 
@@ -83,7 +84,22 @@ def arguments_accept_all_dicts_and_mappings(
     client.classification.schedule().with_source_where_filter(read_only)
 
 
+def credentials_and_folders_are_read_as_text(key: weaviate.AuthApiKey, token: weaviate.AuthBearerToken) -> list[str]:
+    options = weaviate.EmbeddedOptions()
+    return [key.api_key.strip(), token.access_token, options.persistence_data_path + "/backups", options.binary_path]
+
+
+def credentials_may_be_functions_and_folders_may_be_paths(
+    current: Callable[[], str], awaited: Callable[[], Awaitable[str]], folder: Path
+) -> None:
+    weaviate.Client("http://localhost:8080", weaviate.AuthApiKey(current))
+    weaviate.AsyncClient("http://localhost:8080", weaviate.AuthBearerToken(access_token=awaited))
+    weaviate.EmbeddedOptions(folder, binary_path=folder, private=True)
+
+
 def wrong_arguments_are_errors(client: weaviate.Client) -> None:
+    weaviate.AuthApiKey(None)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    weaviate.EmbeddedOptions(8079)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
     client.query.get("Article", ["title"]).with_limit("5")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
     client.data_object.exists("not-checked", class_nam="Article")  # type: ignore[call-arg]  # pyright: ignore[reportCallIssue]
     client.rest.meta.gett()  # type: ignore[attr-defined]  # pyright: ignore[reportAttributeAccessIssue, reportUnknownMemberType]

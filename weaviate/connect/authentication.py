@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
@@ -15,7 +15,7 @@ from weaviate.util import is_weaviate_domain
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from weaviate.auth import OidcAuth, Secret
+    from weaviate.auth import OidcAuth
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.header_functions import GivenHeaders
@@ -101,7 +101,7 @@ def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:
     return (("x-weaviate-cluster-url", f"https://{url.host}"),) if is_weaviate_domain(url.host) else ()
 
 
-def _authorization(token: Secret, name: str) -> str | HeaderFunction:
+def _authorization(token: str | Callable[[], object], name: str) -> str | HeaderFunction:
     return HeaderFunction(token, name, is_token=True) if callable(token) else bearer(token, name)
 
 

@@ -6,6 +6,7 @@ import os
 import re
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from weaviate._core.arguments import check_type
@@ -42,14 +43,30 @@ class EmbeddedOptions:
     reach the gRPC port can read and change the data. That port listens on all network interfaces.
     """
 
-    persistence_data_path: str | os.PathLike[str] = DEFAULT_PERSISTENCE_DATA_PATH
-    binary_path: str | os.PathLike[str] = DEFAULT_BINARY_PATH
+    # The constructor takes path objects too. The attributes are `str | Any`, so that programs can read them as `str`.
+    persistence_data_path: str | Any = DEFAULT_PERSISTENCE_DATA_PATH
+    binary_path: str | Any = DEFAULT_BINARY_PATH
     version: str = DEFAULT_VERSION
     port: int = 8079
     hostname: str = "127.0.0.1"
     additional_env_vars: dict[str, str] | None = field(default=None, repr=False)  # has the keys of providers
     grpc_port: int = 50060
     private: bool = field(default=False, kw_only=True)
+
+    if TYPE_CHECKING:
+
+        def __init__(
+            self,
+            persistence_data_path: str | os.PathLike[str] = ...,
+            binary_path: str | os.PathLike[str] = ...,
+            version: str = ...,
+            port: int = ...,
+            hostname: str = ...,
+            additional_env_vars: dict[str, str] | None = ...,
+            grpc_port: int = ...,
+            *,
+            private: bool = ...,
+        ) -> None: ...
 
     def __post_init__(self) -> None:
         release_tag(self.version)
