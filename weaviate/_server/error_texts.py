@@ -140,7 +140,8 @@ def lacks_leader(text: str) -> bool:
     https://github.com/weaviate/weaviate/blob/v1.39.0/cluster/raft_query_endpoints.go#L374-L405
     """
     causes = "code = (Canceled|Unavailable|DeadlineExceeded)|not the leader|leader not found"
-    return _has(f"failed to execute query: .{{0,100}}({causes})", text)
+    reason = re.split("the given value is|array value:", text)[0]  # the user's value may be a line from a log
+    return _has(f"failed to execute query: .{{0,100}}({causes})", reason)
 
 
 def has_too_many_classes(text: str) -> bool:

@@ -72,6 +72,8 @@ def test_an_import_outlasts_what_passes(reason, seconds, use_messages):
         f"{PROVIDER}429 error: this key is limited to 1000 calls / month",
         f"{PROVIDER}429 error: Quota exceeded, limit: 0. Please retry in 26s.",
         f"invalid integer property 'n': the given value is '{LIMIT}'",
+        "invalid date property 'd': the given value is 'failed to execute query: leader not found'",
+        "invalid date array property 'd': invalid date array value: [failed to execute query: not the leader]",
     ],
 )
 def test_what_lasts_fails_at_once(reason):
