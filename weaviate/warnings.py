@@ -124,6 +124,11 @@ class Warnings:
         "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the limit of its "
         "setting QUERY_MAXIMUM_RESULTS. More objects may match. Lower the depth, or raise that setting.",
     )
+    slow_workaround = _Warning(  # the client only logs this text, because the result is right
+        UserWarning,
+        "Slow query: the workaround for {0} makes the server read about {2:,} objects of {1} each time. {3} "
+        "client.with_options(repairs=False) sends the query as it is, which is fast but can give a wrong answer.",
+    )
     date_out_of_range = _Warning(
         UserWarning,
         "{} has a date {}. Weaviate compares such dates wrongly, so filters and deletes match other objects than they "

@@ -21,6 +21,7 @@ from weaviate.gql.document import field_node
 from weaviate.gql.selection import parse_selection
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_list
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -318,15 +319,7 @@ class LookUps:
                 return
         if number >= _SLOW_WARNING_THRESHOLD:
             self._catalog.warned.add(warning)
-            _LOG.warning(
-                "Slow query: the workaround for %s makes the server read about %s objects of %s each time. %s "
-                "client.with_options(repairs=False) sends the query as it is, which is fast but can give a wrong "
-                "answer.",
-                self.reason,
-                f"{number:,}",
-                self._class_name,
-                remedy,
-            )
+            _LOG.warning("%s", Warnings.slow_workaround.text.format(self.reason, self._class_name, number, remedy))
 
 
 def count_limit(where: object) -> int | None:
