@@ -230,6 +230,7 @@ def test_rows_with_a_blank_key_are_stored_and_reported(books, form, keys, caplog
     assert (result.stored, result.without_key, result.rows_without_key) == (5, 3, (0, 2, 3))
     assert expected <= books.objects().keys()
     assert "rows whose key is empty" in caplog.text
+    assert "can replace such a row of an earlier import" in caplog.text
 
 
 @pytest.mark.parametrize(
