@@ -290,7 +290,15 @@ class Engine:
         if self._next_poll is None or self.settings.mode != "dynamic" or self.connection.clock() < self._next_poll:
             return
         self._next_poll = self.connection.clock() + POLL_SECONDS
-        yield Detached(self._read_queue_length(), _POLL_WAIT_SECONDS)
+        if self._needs_calling_thread:
+            yield from self._read_queue_length()
+        else:
+            yield Detached(self._read_queue_length(), _POLL_WAIT_SECONDS)
+
+    @property
+    def _needs_calling_thread(self) -> bool:
+        """True if a request may run the user's code, which does not expect another thread: a mock or local mode."""
+        return self.connection.is_in_process or self.connection.has_user_transport
 
     def _read_queue_length(self) -> Steps[None]:
         connection = self.connection.with_options(timeouts=Timeouts(POLL_SECONDS, POLL_SECONDS), retry=NO_RETRIES)

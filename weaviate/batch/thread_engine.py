@@ -51,8 +51,7 @@ class ThreadEngine(Engine):
         This has no effect in local mode, or if the user has set a callback or a transport. The user's code would
         otherwise run in another thread.
         """
-        runs_user_code = self.connection.is_in_process or self.connection.has_user_transport
-        self._in_background = not (runs_user_code or self.settings.has_own_callback)
+        self._in_background = not (self._needs_calling_thread or self.settings.has_own_callback)
 
     def wait_for_room(self) -> None:
         """Block while too many items are queued for the worker threads."""
@@ -184,7 +183,9 @@ class ThreadEngine(Engine):
         with self.queue.changed:
             self._stopped = False
             # Workers outlive blocks, so each request uses the tracing span of the last caller that triggered a send.
-            self._caller = copy_context() if self._in_background else self.connection.trace_context()
+            # A function for credentials gets all of that caller's context variables, which may name the user.
+            needs_variables = self._in_background or self.connection.header_functions
+            self._caller = copy_context() if needs_variables else self.connection.trace_context()
             self.queue.changed.notify_all()
             missing = self.settings.num_workers - len(self._threads)
         # Start threads without holding the lock. Under gevent, starting a thread lets other greenlets run, and they

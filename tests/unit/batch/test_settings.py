@@ -196,7 +196,9 @@ def test_a_batch_does_not_wait_for_the_statistics_of_a_frozen_node():
         return send(request, deadline)
 
     server.send = send_slowly
-    batch = batch_on(server, clock=clock)
+    connection = connection_over(server, clock=clock)
+    connection.has_user_transport = False
+    batch = Batch(connection)
     batch.add_data_object({}, "Article")
     clock.sleep(60)
 
@@ -206,6 +208,25 @@ def test_a_batch_does_not_wait_for_the_statistics_of_a_frozen_node():
 
     assert is_asked.wait(60)
     assert not has_waited
+
+
+def test_a_users_transport_gets_the_request_for_statistics_in_the_calling_thread():
+    clock, server, threads = Clock(), FaultServer(), []
+    send = server.send
+
+    def send_and_record(request, deadline):
+        if request.target.startswith("/v1/nodes"):
+            threads.append(threading.current_thread())
+        return send(request, deadline)
+
+    server.send = send_and_record
+    batch = batch_on(server, clock=clock)
+    batch.add_data_object({}, "Article")
+    clock.sleep(60)
+
+    batch.flush()
+
+    assert threads == [threading.current_thread()]
 
 
 @pytest.mark.parametrize("nodes", [[{}], None, [{"batchStats": {"queueLength": "many"}}]])

@@ -174,6 +174,25 @@ def test_cached_classes_of_one_result_are_not_used_for_another():
     assert server.lines.count("GET /v1/schema") == 2
 
 
+@pytest.mark.parametrize("workers", [1, 3])
+def test_workers_of_a_batch_call_the_function_with_the_callers_context_variables(url, workers):
+    user, callers = ContextVar("user", default="service"), set()
+
+    def key():
+        callers.add(user.get())
+        return first_key()
+
+    with weaviate.Client(url, AuthApiKey(key)) as client:
+        callers.clear()
+        user.set("ann")
+        with client.batch(batch_size=2, num_workers=workers, callback=lambda _: None) as batch:
+            for number in range(6):
+                batch.add_data_object({"number": number}, "Note")
+        client.batch.import_objects([{"number": number} for number in range(6)], "Note")
+
+    assert callers == {"ann"}
+
+
 TITLE = {"name": "title", "dataType": ["text"]}
 
 
