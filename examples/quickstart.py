@@ -9,7 +9,9 @@ creates one class, and deletes it at the end.
 
 from __future__ import annotations
 
+import argparse
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -24,7 +26,7 @@ from typing import Any
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.exceptions import UnauthorizedException, WeaviateBaseError
 
 FILES = Path(__file__).resolve().with_name("tour")
 
@@ -36,7 +38,7 @@ STEPS = {
         import weaviate
         from library import QuickstartArticle as Article
 
-        client = weaviate.Client(URL)
+        client = weaviate.Client(ARGUMENTS)
         client.schema.apply(library)
         result = client.batch.import_objects("articles.csv", Article)
         print(f"{result.stored} rows stored, {len(result.failed)} failed")
@@ -73,21 +75,47 @@ Read next:
   docs/after-graphql.md             keep your code for weaviate-client 3 running"""
 
 
-def main(url: str) -> None:
+def main() -> None:
+    parser = argparse.ArgumentParser(
+        description="Take a tour of weaviate-typed. On a server, it creates one class, and deletes it at the end."
+    )
+    parser.add_argument("url", nargs="?", default=":memory:", help="such as http://localhost:8080 (default: no server)")
+    parser.add_argument("--api-key-env", metavar="NAME", help="environment variable with the API key")
+    options = parser.parse_args()
+    if options.api_key_env and not os.environ.get(options.api_key_env):
+        parser.error(f"the environment variable {options.api_key_env} is not set")
+    try:
+        take_tour(options.url, options.api_key_env)
+    except UnauthorizedException:
+        sys.exit("The server needs a valid API key. Put it into an environment variable, and add --api-key-env NAME.")
+    except WeaviateBaseError as error:
+        sys.exit(f"The tour failed: {error}")
+    except KeyboardInterrupt:
+        sys.exit(130)
+
+
+def take_tour(url: str, key_variable: str | None) -> None:
     """Run the tour on the server at `url`, and leave nothing behind."""
     (definition,) = json.loads((FILES / "schema.json").read_text("utf-8"))["classes"]
-    with weaviate.Client(url) as client, tempfile.TemporaryDirectory() as folder, chdir(folder):
+    with connect(url, key_variable) as client, tempfile.TemporaryDirectory() as folder, chdir(folder):
         print(f"A tour of weaviate-typed on {describe(client, url)}")
         make_room(client, definition)
         shutil.copytree(FILES, folder, dirs_exist_ok=True)
         sys.path.insert(0, folder)
         try:
             generate()
-            program = run_steps(url)
+            program = run_steps(url, key_variable)
         finally:
             client.schema.delete_class(definition["class"])
         find_typo(program)
     print(READ_NEXT)
+
+
+def connect(url: str, key_variable: str | None) -> weaviate.Client:
+    try:
+        return weaviate.Client(url, weaviate.AuthApiKey(os.environ[key_variable]) if key_variable else None)
+    except ValueError as error:
+        sys.exit(f"The tour failed: {error}")
 
 
 def describe(client: weaviate.Client, url: str) -> str:
@@ -119,13 +147,23 @@ def generate() -> None:
         sys.exit(status)
 
 
-def run_steps(url: str) -> str:
+def with_login(step: str, url: str, key_variable: str | None) -> str:
+    """Return the code of a step, with the arguments of its client filled in. The key itself is never shown."""
+    code = textwrap.dedent(step).lstrip()
+    arguments = json.dumps(url, ensure_ascii=False)
+    if key_variable and "ARGUMENTS" in code:
+        code = f"import os\n{code}"
+        arguments += f", weaviate.AuthApiKey(os.environ[{json.dumps(key_variable)}])"
+    return code.replace("ARGUMENTS", arguments)
+
+
+def run_steps(url: str, key_variable: str | None) -> str:
     """Show and run the steps in one namespace. Return them as one program."""
     namespace: dict[str, Any] = {}
     program = ""
     try:
-        for number, (title, indented) in enumerate(STEPS.items(), 2):
-            code = textwrap.dedent(indented).lstrip().replace("URL", json.dumps(url, ensure_ascii=False))
+        for number, (title, step) in enumerate(STEPS.items(), 2):
+            code = with_login(step, url, key_variable)
             print(f"\n{number}. {title}")
             show_code(code)
             with redirect_stdout(StringIO()) as printed:
@@ -149,8 +187,12 @@ def find_typo(program: str) -> None:
     Path("tour.py").write_text(f"{program}{TYPO}\n", "utf-8")
     command = [checker, *CHECKERS[checker], "tour.py"]
     show_code(f"{TYPO}  # added to the code above, in tour.py\n$ {' '.join(command)}")
+    if checker == "ty":  # it would look for packages in the first Python on the PATH
+        command += ["--python", sys.executable]
     checked = subprocess.run([sys.executable, "-m", *command], capture_output=True, text=True, check=False)  # noqa: S603
     show_output(checked.stdout + checked.stderr)
+    if "titel" not in checked.stdout:
+        sys.exit(f"The tour failed: {checker} did not report the typo.")
 
 
 def show_code(code: str) -> None:
@@ -165,7 +207,4 @@ def show_output(text: str) -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main(sys.argv[1] if len(sys.argv) > 1 else ":memory:")
-    except WeaviateBaseError as error:
-        sys.exit(f"The tour failed: {error}")
+    main()

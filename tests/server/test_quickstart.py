@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests import local_mode
+from tests import local_mode, servers
 from tests.docs.test_examples import blocks, shown_output
 
 pytestmark = pytest.mark.tools
@@ -16,8 +16,8 @@ ROOT = Path(__file__).parents[2]
 QUICKSTART = ROOT / "examples" / "quickstart.py"
 
 
-def tour(where):
-    return subprocess.run([sys.executable, QUICKSTART, where], capture_output=True, text=True, check=False)
+def tour(*arguments):
+    return subprocess.run([sys.executable, QUICKSTART, *arguments], capture_output=True, text=True, check=False)
 
 
 def story(where):
@@ -82,6 +82,29 @@ def test_the_tour_spares_another_class_of_the_same_name():
         assert finished.returncode == 1
         assert "needs the class name QuickstartArticle" in finished.stderr
         assert client.data_object.exists(uuid, "QuickstartArticle")
+
+
+def test_the_tour_logs_in_with_a_key_that_it_does_not_show(server, monkeypatch):
+    url = server(servers.NEWEST, env=servers.CLOUD_SETTINGS).url
+    monkeypatch.setenv("TOUR_KEY", servers.CLOUD_KEY)
+
+    refused, finished = tour(url), tour(url, "--api-key-env", "TOUR_KEY")
+
+    assert (refused.returncode, finished.returncode) == (1, 0), finished.stderr
+    assert "--api-key-env" in refused.stderr
+    assert "36 rows stored, 0 failed" in results(finished.stdout)
+    assert servers.CLOUD_KEY not in finished.stdout
+
+
+@pytest.mark.parametrize(
+    ("argument", "status", "advice"), [("--help", 0, "usage:"), ("127.0.0.1:8080", 1, "Use 'http://127.0.0.1:8080'")]
+)
+def test_an_argument_that_is_no_url_gets_advice_and_no_traceback(argument, status, advice):
+    finished = tour(argument)
+
+    assert finished.returncode == status
+    assert advice in finished.stdout + finished.stderr
+    assert "Traceback" not in finished.stderr
 
 
 @pytest.mark.not_for("file", "reopened", reason="the README takes a URL or :memory:")
