@@ -69,10 +69,8 @@ def test_data_opens_with_any_port(tmp_path: Path, version: str, cached_release) 
 
 
 @pytest.mark.parametrize("version", servers.VERSIONS)
-def test_web_pages_and_the_cluster_port_get_no_data(tmp_path: Path, version: str) -> None:
-    release = servers.newest_release(version)
-    if release is None:
-        pytest.skip(f"server {version}: no binary")
+def test_web_pages_and_the_cluster_port_get_no_data(tmp_path: Path, version: str, cached_release) -> None:
+    release = cached_release(version)
     gossip, data = map(str, free_ports(2))
     ports = {"CLUSTER_GOSSIP_BIND_PORT": gossip, "CLUSTER_ADVERTISE_PORT": gossip, "CLUSTER_DATA_BIND_PORT": data}
 
@@ -86,10 +84,8 @@ def test_web_pages_and_the_cluster_port_get_no_data(tmp_path: Path, version: str
 
 
 @pytest.mark.parametrize("version", servers.VERSIONS)
-def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: str) -> None:
-    release = servers.newest_release(version)
-    if release is None:
-        pytest.skip(f"server {version}: no binary")
+def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: str, cached_release) -> None:
+    release = cached_release(version)
     options = servers.options(release, tmp_path)
     options.private = True
 
