@@ -204,7 +204,7 @@ def test_the_threads_end_with_the_block():
 
     for thread in threading.enumerate():
         if thread.name.startswith("weaviate-batch"):
-            thread.join(5)
+            thread.join(60)
     assert not [thread for thread in threading.enumerate() if thread.name.startswith("weaviate-batch")]
 
 

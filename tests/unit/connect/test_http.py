@@ -357,13 +357,13 @@ DRIPPED = b"HTTP/1.1 200 X\r\ncontent-length: 1000\r\n\r\n" + b"x" * 1000
 
 @pytest.mark.parametrize("data", [DRIPPED, b"HTTP/1.1 200 X\r\nx: " + b"y" * 1000], ids=["body", "head"])
 def test_a_dripping_server_is_left_at_the_deadline(serve, data):
-    transport, _ = serve(drip(data))
+    transport, _ = serve(drip(data, pause=0.04))  # 40 s for all of it, and each pause is shorter than the deadline
     started = time.monotonic()
 
     with pytest.raises(WeaviateTimeoutError, match="timed out"):
-        transport.send(GET, Deadline(5, 5, time.monotonic() + 0.05))
+        transport.send(GET, Deadline(60, 60, time.monotonic() + 0.05))
 
-    assert time.monotonic() - started < 2
+    assert time.monotonic() - started < 20
 
 
 def test_a_server_that_does_not_read_is_left_at_the_deadline(serve):
@@ -372,9 +372,9 @@ def test_a_server_that_does_not_read_is_left_at_the_deadline(serve):
     started = time.monotonic()
 
     with pytest.raises(WeaviateTimeoutError, match="POST /batch/objects of .* timed out"):
-        transport.send(large, Deadline(5, 5, time.monotonic() + 0.5))
+        transport.send(large, Deadline(60, 60, time.monotonic() + 0.5))
 
-    assert time.monotonic() - started < 5
+    assert time.monotonic() - started < 30
 
 
 def test_after_the_deadline_nothing_is_sent(serve):

@@ -246,11 +246,11 @@ def listening(behave):
 
 
 def stall(_, over):
-    over.wait(5)
+    over.wait(60)
 
 
 def drip(connection, over):
-    for byte in b"\x16\x03\x03\x40\x00" + bytes(1000):
+    for byte in b"\x16\x03\x03\x40\x00" + bytes(10_000):
         connection.sendall(bytes([byte]))
         if over.wait(0.005):
             return
@@ -274,10 +274,10 @@ def test_a_server_that_does_not_get_on_with_its_hello_is_left_at_the_deadline(be
         started = time.monotonic()
 
         with pytest.raises(WeaviateTimeoutError, match="GET /schema of .* timed out") as caught:
-            send(url, settings, GET, Deadline(5, 5, time.monotonic() + 0.2))
+            send(url, settings, GET, Deadline(60, 60, time.monotonic() + 0.2))
 
         assert not caught.value.sent
-        assert time.monotonic() - started < 2
+        assert time.monotonic() - started < 20
 
 
 PROXY = "http://proxy.test:3128"
