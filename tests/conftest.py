@@ -25,6 +25,8 @@ from tests.shared_work import build_once
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
 
+    from pytest_timeout import Settings
+
 ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").replace("newest", servers.NEWEST).split(",")
 RUNNING = pytest.StashKey[dict[tuple[str, frozenset[tuple[str, str]]], servers.Server]]()
@@ -171,6 +173,15 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> Iterator[None]:
     if config.option.part == "short":
         return cores
     return cores + (3 if any(map(servers.newest_release, servers.VERSIONS)) else 1)
+
+
+@pytest.hookimpl(wrapper=True, optionalhook=True)
+def pytest_timeout_set_timer(settings: Settings) -> Iterator[None]:
+    """Interrupt a test that has timed out again and again. A `with` block waits once more, and hypothesis retries."""
+    is_set = yield
+    if settings.method == "signal" and signal.getitimer(signal.ITIMER_REAL)[0]:
+        signal.setitimer(signal.ITIMER_REAL, settings.timeout, min(settings.timeout, 60))
+    return is_set
 
 
 def pytest_sessionstart() -> None:
