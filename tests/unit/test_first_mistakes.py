@@ -26,7 +26,7 @@ MISTAKES = {
     "generate_uuid5": lambda client: client.data_object.create({}, "Article", uuid="17"),
     "use class_name=": lambda client: client.data_object.delete("Article", UUID),
     "order of the arguments": lambda client: client.batch.import_objects("Article", [{}]),
-    "each vector to its row": lambda client: client.batch.import_objects([{}], "Article", vector=[[1, 2]]),
+    "one vector for each row": lambda client: client.batch.import_objects([{}], "Article", vector=[1, 2]),
     "each uuid to its row": lambda client: client.batch.import_objects([{}], "Article", uuid=[UUID]),
     'use {"name": "title"': with_properties(["title"]),
     'use [{"name": "title"': with_properties({"title": "text"}),

@@ -16,14 +16,13 @@ from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate.auth import OidcAuth
-    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.header_functions import GivenHeaders
     from weaviate.connect.transport import Response
 
 _TOKEN_REFUSED = (
-    "The server rejected the access token. If an AuthBearerToken has expired, pass a new token, a "  # noqa: S105
-    "refresh_token, or a function that returns the current token."
+    "The server rejected the access token. Check auth_client_secret. If an AuthBearerToken has expired, "  # noqa: S105
+    "pass a new token, a refresh_token, or a function that returns the current token."
 )
 _RESULT_REFUSED = "The server rejected the key or token that the function returned. It may have expired."
 
@@ -87,11 +86,14 @@ class ClientAuth:
         return self.login is not None or not any(name == "authorization" for name, _ in self.headers)
 
 
-def with_advice_on_credentials(refusal: Response, connection: BaseConnection) -> Response:
-    """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key."""
-    if connection.login is not None:
+def with_advice_on_credentials(refusal: Response, functions: GivenHeaders, *, has_login: bool) -> Response:
+    """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key.
+
+    `functions` are the headers whose values come from functions.
+    """
+    if has_login:
         return replace(refusal, note=_TOKEN_REFUSED)
-    return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(connection.header_functions) else refusal
+    return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(functions) else refusal
 
 
 def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:
