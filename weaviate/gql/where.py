@@ -41,6 +41,9 @@ VALUE_KEYS = {f"value{name}{suffix}": f"value{name}" for name in _TYPES for suff
 """The keys for the value of a filter, and the server's key for each."""
 VALUE_KEYS["valueGeoRange"] = "valueGeoRange"
 
+_MOST_LEVELS = 255
+"""The deepest nesting of a filter. Python's own limit depends on its version."""
+
 _NOT_TEXTS = frozenset({"valueInt", "valueNumber", "valueBoolean", "valueGeoRange"})
 _KEYS = dict.fromkeys(("path", "operator", "operands", *VALUE_KEYS))
 
@@ -127,6 +130,8 @@ def _operands(
         raise wrong_type(operands, "a list", f"{path}.operands")
     if not operands:
         raise QueryValueError(f"{path}.operands is empty: {operator.value} needs at least one filter")
+    if path.count(".operands[") >= _MOST_LEVELS:
+        raise QueryValueError(f"the where filter is nested too deeply: it may have {_MOST_LEVELS} levels")
     try:
         return list_node(
             [where_node(item, checker, f"{path}.operands[{n}]", negated=negated) for n, item in enumerate(operands)]
