@@ -26,11 +26,15 @@ def names(client, make_class):
     return chunk, document
 
 
-def groups(query):
+def rows(query):
     answer = query.do()
     assert "errors" not in answer
-    (rows,) = answer["data"]["Get"].values()
-    return [row["_additional"]["group"] for row in rows]
+    (found,) = answer["data"]["Get"].values()
+    return found
+
+
+def groups(query):
+    return [row["_additional"]["group"] for row in rows(query)]
 
 
 @pytest.mark.parametrize("by", ["document", "page", "pages", "share", "first"])
