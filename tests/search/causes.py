@@ -245,7 +245,7 @@ KNOWN_FAULTS = [
         "ties where a list of values is cut",
         "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
         lambda given, _: given.cuts_list_of_values(),
-        outcomes=("wrong in another way than plain",),
+        outcomes=("wrong in another way than plain", "worse than plain"),
         symptom="with a warning; the plain request",
     ),
 ]

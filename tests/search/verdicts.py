@@ -41,6 +41,9 @@ FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, OTHERWISE_WR
 SLOW = "Slow query"
 """The beginning of the warning about a slow workaround, which excuses no wrong answer."""
 
+LEFT_OUT = "was left out of a request"
+"""A part of the warning about a skipped workaround. The other workarounds may then shift which objects are wrong."""
+
 LOCAL_CLEAN_UP = 50
 """The seconds after which local mode is no longer compared for a class with expiry. It cleans up after a minute."""
 
@@ -379,14 +382,14 @@ def _is_explained(
 def _outcome(ours: Answer, plain: Answer | None, *, is_same: bool) -> str:
     """Return the outcome of an answer that is not right.
 
-    `is_same` is True if plain requests get all of its wrong objects wrong too. Without that, a warning is no excuse.
+    `is_same` is True if plain requests get all of its wrong objects wrong too. Without that, only `LEFT_OUT` excuses.
     """
     if plain and plain.is_right:
         return WORSE
     if ours.error:
         is_deliberate = not ours.error.startswith(_CRASHES)
         return "refused" if is_deliberate else WORSE
-    if not is_same:
+    if not is_same and not any(LEFT_OUT in text for text in ours.warned):
         return OTHERWISE_WRONG
     return "warned" if ours.warned else WRONG
 
