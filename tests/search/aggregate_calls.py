@@ -62,7 +62,10 @@ class Count(Call):
             query += f".with_fields('{self.measured} {{ count sum }}')"
         if self.frequent:
             query += f".with_fields('{self.frequent} {{ topOccurrences {{ value occurs }} }}')"
-        return f"{start}{self._query('aggregate(NAME)')}\nresult = {self.way}(client, {query})"
+        code = f"{start}{self._query('aggregate(NAME)')}\nresult = {self.way}(client, {query})"
+        if self.group:  # groups of equal size come in any order
+            code += "\nresult.sort(key=lambda group: group['groupedBy']['value'])"
+        return code
 
     def _needs_object_limit(self, search: Search) -> bool:
         """Without one, a plain search within a distance may never end, and 1.39 refuses a hybrid one with alpha 1."""
