@@ -163,7 +163,8 @@ def warn_caller(text: str, category: type[Warning]) -> None:
 def _stack_level() -> int:
     """Return the stack level, counted from the caller, of the innermost frame outside this package."""
     frame, level = inspect.currentframe(), 0
-    while frame is not None and frame.f_globals.get("__name__", "").partition(".")[0] == _PACKAGE:
+    skipped = {_PACKAGE, "contextlib"}  # contextlib runs the context managers of this package
+    while frame is not None and frame.f_globals.get("__name__", "").partition(".")[0] in skipped:
         frame = frame.f_back
         level += 1
     return level
