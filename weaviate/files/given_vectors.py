@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
 
@@ -106,7 +106,8 @@ def refuse_misnamed_vectors(keyword: str, value: Any) -> None:
     is_like_vector &= not keyword.startswith(("vectoriz", "vector_index", "vector_config", "vectorIndex"))
     # The column `vector` is used without any argument.
     names_source = callable(value) or is_mapping(value) or (isinstance(value, str) and value != "vector")
-    if _is_matrix(value) or (is_like_vector and (names_source or (_has_items(value) and len(value) > 0))):
+    has_values = isinstance(value, Iterator) or (_has_items(value) and len(value) > 0)
+    if _is_matrix(value) or (is_like_vector and (names_source or has_values)):
         raise TypeError(
             f"import_objects has no argument {keyword!r}: pass the vectors as vector=embeddings, "
             'or named vectors as vector={"name": embeddings}'

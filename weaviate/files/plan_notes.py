@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import NAMED_VECTOR, omit
+from weaviate._core.objects import Base64
 from weaviate.files.column_names import KEPT_ID, renaming_notes
 from weaviate.files.import_plan import is_named_vectors, is_vector
 from weaviate.files.import_report import Note
@@ -43,6 +44,7 @@ def notes_of(plan: ImportPlan) -> list[Note]:
         if note := _note_on_new_property(plan, name, target, has_vectors=has_vectors):
             notes.append(note)
     notes += _notes_on_nulls(plan, kept)
+    notes += _notes_on_bytes(plan, kept)
     reports_new_properties = not plan.is_closed if plan.request.patches else plan.source.is_file
     if reports_new_properties:
         notes += _notes_on_types(plan, new)
@@ -111,6 +113,16 @@ def _note_on_mixed_types(name: str, strings: Collection[str]) -> Note:
         return Note(text)
     (odd,) = strings
     return Note(f"{text}. If {shortened(odd)} means no value", "null", odd)
+
+
+def _notes_on_bytes(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    """Return a note for each column of bytes that goes into a text property, where no search finds its words."""
+    names = [name for name, target in kept.items() if target.data_type == "text"]
+    return [
+        Note(f"{name} has bytes, which are stored as base64. If they are text, decode them first")
+        for name in names
+        if isinstance(plan.columns[name].first, (Base64, bytes))
+    ]
 
 
 def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:

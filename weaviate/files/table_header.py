@@ -72,15 +72,18 @@ def has_columns(header: Header, columns: Sequence[str]) -> bool:
 def check_chosen_columns(header: Header, columns: Sequence[str]) -> None:
     """Raise `FileError` if `columns` is meant to select from this header, but has a name that the header lacks.
 
-    That is the case if the header has some of the names, and `columns` can't name all columns of the file, because
-    their numbers differ.
+    That is the case if the header has some of the names or a similar one, and `columns` can't name all columns of the
+    file, because their numbers differ.
     """
     names = set(map(name_key, header.names))
     unknown = [name for name in columns if name_key(name) not in names]
     width = _used_width(["" if is_unnamed(name) else name for name in header.names])
-    if 0 < len(unknown) < len(columns) and len(columns) not in range(width, len(header.names) + 1):
-        hint = did_you_mean(unknown[0], header.names) or "."
-        raise FileError(f"columns: the file has no column {unknown[0]!r}{hint} It has {', '.join(header.names)}")
+    if not unknown or len(columns) in range(width, len(header.names) + 1):
+        return
+    hint = did_you_mean(unknown[0], header.names)
+    if len(unknown) < len(columns) or (hint and len(columns) < width):
+        problem = f"columns: the file has no column {unknown[0]!r}{hint or '.'}"
+        raise FileError(f"{problem} It has {', '.join(header.names)}")
 
 
 def _used_width(cells: Sequence[str]) -> int:

@@ -330,7 +330,7 @@ def test_failed_rows_are_imported_with_the_options_of_their_first_file(books):
 
 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
-@pytest.mark.parametrize("columns", [["name", "taem"], ["name", "taem", "salary", "city"]])
+@pytest.mark.parametrize("columns", [["taem"], ["name", "taem"], ["name", "taem", "salary", "city"]])
 def test_a_misspelled_choice_from_a_header_is_named_before_any_write(books, kind, columns):
     with pytest.raises(ValueError, match="no column 'taem', did you mean 'team'"):
         books.load(source(books, kind, PEOPLE), columns=columns, detect_types=True)

@@ -47,3 +47,12 @@ def test_other_forms_of_bytes(books, kind):
     books.load([{"cover": kind(b"\x00\xff")}])
 
     assert (books.column("cover"), books.types()) == (["AP8="], {"cover": "blob"})
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_bytes_for_a_text_property_are_logged(books, container, caplog):
+    books.create(title="text")
+
+    books.load(CONTAINERS[container]({"title": b"Tides"}))
+
+    assert "title has bytes, which are stored as base64" in caplog.text

@@ -143,6 +143,7 @@ def test_other_values_are_rejected(books, vector, message):
     [
         {"vectors": VECTORS},
         {"vectors": len},
+        {"embeddings": iter(VECTORS)},
         {"vecor": "title"},
         {"embedding_column": "title"},
         {"x": SHAPES["matrix"]},
