@@ -205,6 +205,10 @@ KEYWORD_GROUPS = Fault(
     "finds no groups: it groups a keyword or hybrid search only by texts, dates and uuids, and '{}' is none of these."
     " Store its value in a text or uuid property, and group by that property."
 )
+GROUPS_OF_LARGE_INTS = Fault(
+    "returned null for '{}', as GraphQL does for integers beyond 32 bits, so these values have no group. Store them in "
+    "a number or text property, and group by that property."
+)
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )

@@ -187,6 +187,13 @@ class LookUps:
         """Send a `Get` query with a GraphQL selection and arguments, and return its rows."""
         return self._ask("Get", selection, arguments)
 
+    def check_permission(self, selection: str) -> StageFlow[None]:
+        """Raise `LookUpError` unless the credentials may read a selection. Only a success is cached."""
+        key = "readable", self._class_name, self._tenant, selection
+        if not (self.connection.apis.is_local_mode or self._catalog.recall(key).is_current):
+            yield from self.rows(selection, limit=1)
+            self._catalog.keep(key, value=True)
+
     def first_rows(
         self, selection: str, limit: int = MOST_RESULTS, **arguments: Any
     ) -> StageFlow[tuple[list[JsonObject], int]]:

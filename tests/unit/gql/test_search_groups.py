@@ -14,6 +14,7 @@ from weaviate.local import ProductionWarning
 
 SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 CHUNK = httpx.Response(200, json={"class": "Chunk", "properties": [prop("text", "text"), prop("page", "int")]})
+FORBIDDEN = httpx.Response(403, json={"error": [{"message": "forbidden"}]})
 
 
 def reply(*rows):
@@ -50,18 +51,54 @@ def test_groups_that_would_pay_for_every_result_warn_and_name_a_way_that_works()
 
 
 def test_no_groups_warn_if_the_class_may_not_be_read():
-    client, _ = client_of(reply(), httpx.Response(403, json={"error": [{"message": "forbidden"}]}))
+    client, _ = client_of(reply(), FORBIDDEN, reply({"_additional": {"id": uid(0)}}))
 
     with pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left out"):
         assert counts(grouped(client, "page")) == []
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_search_without_results_does_not_warn_if_the_class_may_not_be_read():
+    client, _ = client_of(reply(), FORBIDDEN, reply())
+
+    assert counts(grouped(client, "text")) == []
+
+
+def test_a_hybrid_search_is_not_embedded_again_to_decide_on_a_warning():
+    client, server = client_of(reply(), FORBIDDEN, reply())
+
+    client.query.get("Chunk", ["text"]).with_hybrid("tides").with_group_by(["text"], 2, 2).do()
+
+    assert "hybrid" not in server.bodies[-1]["query"]
+
+
+def test_a_key_that_may_not_follow_the_reference_gets_the_plain_answer_and_a_warning():
+    definition = httpx.Response(200, json={"class": "Chunk", "properties": [prop("document", "Document")]})
+    client, _ = client_of(reply(), definition, FORBIDDEN)
+
+    with pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left out"):
+        assert counts(grouped(client, "document")) == []
+
+
+@pytest.mark.parametrize(("value", "expected"), [(2**40, []), ([2**40, 1], [1])])
+def test_integers_that_graphql_returns_as_null_warn(value, expected):
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="graphql")) as client:
+        time = prop("time", "int[]" if expected else "int")
+        client.schema.create_class({"class": "Chunk", "properties": [prop("text", "text"), time]})
+        client.data_object.create({"text": "tides", "time": value}, "Chunk")
+
+        with pytest.warns(UserWarning, match="integers beyond 32 bits"):
+            assert counts(grouped(client, "time")) == expected
 
 
 def test_local_mode_warns_if_it_gets_the_search_without_the_workaround():
     with weaviate.Client(":memory:") as client:
         client.data_object.create({"text": "tides", "page": 1}, "Chunk")
 
-        with pytest.warns(ProductionWarning, match="finds no groups"):
+        with pytest.warns(ProductionWarning, match="finds no groups") as caught:
             assert counts(grouped(client.with_options(repairs=False), "page")) == [1]
+
+    assert caught[0].filename == __file__
 
 
 @pytest.fixture(params=["auto", "graphql"])

@@ -12,6 +12,7 @@ from weaviate._core.definitions import is_reference, properties_by_name, section
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import by_uuids, listed
 from weaviate._query.distance_searches import UUID, selecting
+from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models, with_selections
 from weaviate.gql.document import query_document
 from weaviate.gql.searches import SCORED_SEARCHES
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
@@ -61,7 +63,8 @@ class KeywordGroups(Workaround):
     hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
     Over GraphQL, a hybrid search also loses the results of its vector part unless the query selects the property, so
     the client selects it.
-    Cost: one lookup of the class definition, and usually a second request.
+    Cost: one lookup of the class definition, one of the permission to follow a cross-reference, and usually a second
+    request. Both lookups are cached.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L145-L169
     """
 
@@ -82,20 +85,71 @@ class KeywordGroups(Workaround):
             definition = yield from self.server.definition_if_known(name)
             property_ = properties_by_name(definition).get(name)
             if property_ and _can_group(request, property_):
-                return (yield from _group_in_client(request, property_))
+                return (yield from self._group_in_client(request, property_))
             if "hybrid" in request.arguments and request.arguments["hybrid"].get("alpha") != 0:
                 request = request.selecting((yield from self.server.selectable([name])))
         rows = yield from rows_of(request)
         if rows:
             return rows
-        definition = yield from self.server.definition(fresh=True)
+        try:
+            definition = yield from self.server.definition(fresh=True)
+        except LookUpError:
+            if (yield from self._may_have_results(request)):
+                raise
+            return rows
         property_ = properties_by_name(definition).get(name)
         if property_ is None or is_grouped_by_server(property_):
             return rows
         if _can_group(request, property_):
-            return (yield from _group_in_client(request, property_))
+            return (yield from self._group_in_client(request, property_))
         server_faults.KEYWORD_GROUPS.warn(name)
         return rows
+
+    def _may_have_results(self, request: ClassRequest) -> StageFlow[bool]:
+        """Return False if the search finds nothing without groups either, so that having no groups is right.
+
+        A search whose text the server must embed is not repeated. It has results if any object matches its filter.
+        """
+        hybrid = section(request.arguments, "hybrid")
+        is_free = not hybrid.get("searches") and (not hybrid or hybrid.get("vector") or hybrid.get("alpha") == 0)
+        kept = {"where", *(request.searches if is_free else ())}
+        arguments = {key: value for key, value in request.arguments.items() if key in kept}
+        return bool((yield from self.server.rows("_additional { id }", limit=1, **arguments)))
+
+    def _ungrouped_results(self, request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
+        """Search without groups, and return the uuid of each result with its value of the property."""
+        name = selection = property_["name"]
+        if is_reference(property_):
+            fragments = (f"... on {target} {{ __typename _additional {{ id }} }}" for target in property_["dataType"])
+            selection = f"{name} {{ {' '.join(fragments)} }}"
+            yield from self.server.check_permission(selection)  # the plain request does not read the targets
+        search = with_selections(request.given, parse_selection(f"{selection} _additional {{ id }}"))
+        results = yield from rows_of(replace(request, given=search).changed(groupBy=None))
+        if property_["dataType"][0] in {"int", "int[]"} and not self.server.connection.apis.has_search_messages:
+            values = [value for row in results for value in listed(row.get(name))]
+            if None in values or (results and not values and property_["dataType"] == ["int"]):
+                server_faults.GROUPS_OF_LARGE_INTS.warn(name)
+        return results
+
+    def _group_in_client(self, request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
+        """Form the groups of a search, and return one row for each group, as the server does."""
+        name = property_["name"]
+        results = yield from self._ungrouped_results(request, property_)
+        groups = grouped(results, lambda row: _group_names(row.get(name)), request.arguments["groupBy"])
+        uuids = {value: [row["_additional"]["id"] for row in rows] for value, rows in groups.items()}
+
+        rows = _GroupRows(request, name)
+        wanted = [*dict.fromkeys(uuid for each in uuids.values() for uuid in each)]
+        if wanted and (query := rows.hits_query()) is not None:
+            scope = {key: value for key, value in request.arguments.items() if key in {"consistencyLevel", "tenant"}}
+            arguments = {**scope, "where": by_uuids(wanted), "limit": len(wanted)}
+            objects = yield from rows_of(replace(request, given=node_of(query), arguments=arguments))
+            found = {row[_ADDITIONAL.key][UUID.key]: row for row in objects}
+        else:
+            found = {uuid: {_ADDITIONAL.key: {UUID.key: uuid}} for uuid in wanted}
+        # An object that was deleted between the two requests is left out.
+        hits = {value: [found[uuid] for uuid in each if uuid in found] for value, each in uuids.items()}
+        return rows.of([(value, each) for value, each in hits.items() if each])
 
 
 def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
@@ -104,34 +158,15 @@ def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
     return has_plain_values and not calls_models(request.given)
 
 
-def _group_in_client(request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
-    """Search without groups, form the groups, and return one row for each group, as the server does."""
-    name = property_["name"]
-    selection = name
-    if is_reference(property_):
-        fragments = (f"... on {target} {{ __typename _additional {{ id }} }}" for target in property_["dataType"])
-        selection = f"{name} {{ {' '.join(fragments)} }}"
-    search = with_selections(request.given, parse_selection(f"{selection} _additional {{ id }}"))
-    results = yield from rows_of(replace(request, given=search).changed(groupBy=None))
-    groups = grouped(results, lambda row: map(_group_name, listed(row.get(name))), request.arguments["groupBy"])
-    uuids = {value: [row["_additional"]["id"] for row in rows] for value, rows in groups.items()}
-
-    rows = _GroupRows(request, name)
-    wanted = [*dict.fromkeys(uuid for each in uuids.values() for uuid in each)]
-    if wanted and (query := rows.hits_query()) is not None:
-        scope = {key: value for key, value in request.arguments.items() if key in {"consistencyLevel", "tenant"}}
-        arguments = {**scope, "where": by_uuids(wanted), "limit": len(wanted)}
-        objects = yield from rows_of(replace(request, given=node_of(query), arguments=arguments))
-        found = {row[_ADDITIONAL.key][UUID.key]: row for row in objects}
-    else:
-        found = {uuid: {_ADDITIONAL.key: {UUID.key: uuid}} for uuid in wanted}
-    # An object that was deleted between the two requests is left out.
-    hits = {value: [found[uuid] for uuid in each if uuid in found] for value, each in uuids.items()}
-    return rows.of([(value, each) for value, each in hits.items() if each])
+def _group_names(value: Any) -> list[str]:
+    """Return the names of the groups that a result with this value belongs to."""
+    return [_group_name(each) for each in listed(value) if each is not None]
 
 
 def _group_name(value: Any) -> str:
     """Return the name that a vector search gives the group of a value: a beacon, or the value as JSON."""
+    if isinstance(value, str):  # the class was recreated with a text property, and its cached definition is stale
+        return value
     if isinstance(value, (bool, int, float)):
         return orjson.dumps(value).decode()
     return f"weaviate://localhost/{value['__typename']}/{value['_additional']['id']}"
