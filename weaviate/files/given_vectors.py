@@ -106,12 +106,16 @@ def refuse_misnamed_vectors(keyword: str, value: Any) -> None:
     is_like_vector &= not keyword.startswith(("vectoriz", "vector_index", "vector_config", "vectorIndex"))
     # The column `vector` is used without any argument.
     names_source = callable(value) or is_mapping(value) or (isinstance(value, str) and value != "vector")
-    has_values = isinstance(value, Iterator) or (_has_items(value) and len(value) > 0)
-    if _is_matrix(value) or (is_like_vector and (names_source or has_values)):
+    if _is_matrix(value) or (is_like_vector and (names_source or _has_values(value))):
         raise TypeError(
             f"import_objects has no argument {keyword!r}: pass the vectors as vector=embeddings, "
             'or named vectors as vector={"name": embeddings}'
         )
+
+
+def _has_values(value: Any) -> bool:
+    """Return True for an iterator, and for a sequence or an array that is not empty."""
+    return (_has_items(value) and len(value) > 0) or isinstance(value, Iterator)
 
 
 def _is_matrix(value: Any) -> bool:
