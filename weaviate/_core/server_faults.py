@@ -205,6 +205,10 @@ KEYWORD_GROUPS = Fault(
     "finds no groups: it groups a keyword or hybrid search only by texts, dates and uuids, and '{}' is none of these."
     " Store its value in a text or uuid property, and group by that property."
 )
+HYBRID_GROUPS = Fault(
+    "leaves the objects without the keywords out of the groups of a hybrid search over GraphQL, unless the query"
+    " returns the property '{}'. Return it too."
+)
 GROUPS_OF_LARGE_INTS = Fault(
     "returned null for '{}', as GraphQL does for integers beyond 32 bits, so these values have no group. Store them in "
     "a number or text property, and group by that property."

@@ -62,7 +62,7 @@ class KeywordGroups(Workaround):
     Remedy: search without groups for only the uuids and that property, group the results in the client, and read the
     hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
     Over GraphQL, a hybrid search also loses the results of its vector part unless the query selects the property, so
-    the client selects it.
+    the client selects it (`server_faults.HYBRID_GROUPS`).
     Cost: one lookup of the class definition, one of the permission to follow a cross-reference, and usually a second
     request. Both lookups are cached.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L145-L169
