@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -9,9 +10,10 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
+from tests.search.search_calls import Nearby
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterator
 
     from tests.search.calls import Call
     from tests.search.drawn_classes import Abilities
@@ -32,11 +34,16 @@ class Circumstances:
     * "deleted NAME" after an object with a value was deleted
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
+    hides_definitions: bool
 
     def names(self, *operators: str) -> set[str]:
         """Return the properties that the filter uses with one of these operators, or with any."""
         found = conditions(self.call.where)
         return {name_of(each) for each in found if not operators or each["operator"] in operators}
+
+    def negated(self, operator: str) -> set[str]:
+        """Return the properties that the filter uses with an operator below an odd number of Not."""
+        return {name_of(each) for each in _negated_conditions(self.call.where) if each["operator"] == operator}
 
     def measured(self) -> set[str]:
         """Return the properties whose length the filter uses."""
@@ -62,9 +69,9 @@ class Circumstances:
         items = {name: self.contents.properties.get(name, {}) for name in names}
         return {name for name, item in items.items() if item.get("indexSearchable") and not item["indexFilterable"]}
 
-    def range_index_lacks_objects(self) -> bool:
-        """Return True if NotEqual reads a range index, and an object has no value for it."""
-        names = {name for name in self.names("NotEqual") if self.has_only_range_index({name})}
+    def range_index_lacks_objects(self, names: set[str]) -> bool:
+        """Return True if one of these properties has only a range index, and an object has no value for it."""
+        names = {name for name in names if self.has_only_range_index({name})}
         return any(row.get(name) is None for name in names for row in self.contents.rows.values())
 
     def negates_with_old_spellings(self) -> bool:
@@ -99,8 +106,20 @@ class Circumstances:
         ((name, order),) = call.sort
         return order == "desc" and DATA_TYPES.get(name) in NUMERIC
 
-    def null_index_lacks_objects(self) -> bool:
-        names = self.names("IsNull")
+    def is_sorted_walk_of_shards(self) -> bool:
+        return isinstance(self.call, OffsetWalk) and bool(self.call.sort) and self.has_shards()
+
+    def has_expired_in_full_step(self) -> bool:
+        """Return True for a search without a limit that has over 100 objects within its distance, some expired."""
+        if not isinstance(self.call, Nearby) or self.call.boost:
+            return False
+        matches = self.call.matches(self.contents)
+        return len(matches) > 100 and not self.contents.expired.isdisjoint(matches)
+
+    def writes_without_definition(self) -> bool:
+        return self.call.writes and self.hides_definitions
+
+    def null_index_lacks_objects(self, names: set[str]) -> bool:
         return self.any_is("late", names) or any(name.startswith("_") for name in names)
 
     def counts_with_expiry(self) -> bool:
@@ -130,7 +149,7 @@ class KnownFault:
     applies: Callable[[Circumstances, Abilities], bool]
     outcomes: tuple[str, ...] = ("wrong, as plain is",)
     symptom: str = ""
-    """A part of the finding's text."""
+    """A regular expression for a part of the finding's text."""
     is_noted_locally: bool = True
     """True if local mode must warn where it is right and the server is not."""
 
@@ -164,12 +183,31 @@ KNOWN_FAULTS = [
     KnownFault(
         "IsNull before 1.33",
         "LATE_PROPERTY, UNDERSCORE_NAME: the workaround needs Not",
-        lambda given, server: not server.since("1.33") and given.null_index_lacks_objects(),
+        lambda given, server: not server.since("1.33") and given.null_index_lacks_objects(given.names("IsNull")),
+    ),
+    KnownFault(
+        "a write by Not of IsNull, without the definition",
+        "LATE_PROPERTY: above FEW unindexed objects, the workaround needs the data type. It spares them all, and warns",
+        lambda given, _: given.writes_without_definition() and given.null_index_lacks_objects(given.negated("IsNull")),
+        outcomes=("worse than plain",),
+        symptom="the call lacks objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
+        "a write by a stale null state, without the definition",
+        "STALE_STATE: the workaround runs only for a property that it knows to be a text",
+        lambda given, _: given.writes_without_definition() and given.any_is("same tokens", given.names("IsNull")),
+        outcomes=("wrong write, as plain is",),
     ),
     KnownFault(
         "NotEqual with only a range index",
         "RANGE_INDEX_ALONE: that index has no objects without a value. Local mode does the same",
-        lambda given, _: given.range_index_lacks_objects(),
+        lambda given, _: given.range_index_lacks_objects(given.names("NotEqual")),
+    ),
+    KnownFault(
+        "a write by Not of NotEqual, with only a range index",
+        "the same. Not then matches these objects",
+        lambda given, _: given.range_index_lacks_objects(given.negated("NotEqual")),
+        outcomes=("wrong write, as plain is",),
     ),
     KnownFault(
         "old words with only a searchable index",
@@ -234,6 +272,20 @@ KNOWN_FAULTS = [
         is_noted_locally=False,
     ),
     KnownFault(
+        "ties in several shards, without the definition",
+        "TIES_OF_SHARDS: the workaround needs the number of shards, so the client warns. Plain pages are right by luck",
+        lambda given, _: given.hides_definitions and given.is_sorted_walk_of_shards(),
+        outcomes=("worse than plain",),
+        symptom="the call repeats objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
+        "all objects within a distance, with expired objects",
+        "the server drops them from the first 100 results, and the client takes the short answer for the whole",
+        lambda given, _: given.has_expired_in_full_step(),
+        outcomes=("worse than plain",),
+        symptom="the call lacks objects",
+    ),
+    KnownFault(
         "a geo count with expired objects",
         "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
         lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),
@@ -254,7 +306,7 @@ KNOWN_FAULTS = [
 
 def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str) -> KnownFault | None:
     for fault in KNOWN_FAULTS:
-        if outcome in fault.outcomes and fault.symptom in text and fault.applies(given, server):
+        if outcome in fault.outcomes and re.search(fault.symptom, text) and fault.applies(given, server):
             return fault
     return None
 
@@ -287,6 +339,15 @@ def suspect(given: Circumstances) -> str:
     if search:
         kind += f" of {search.kind}"
     return f"{kind}, {guess or ' '.join(sorted(_operators(call.where))) or 'no filter'}"
+
+
+def _negated_conditions(where: Row | None, *, is_negated: bool = False) -> Iterator[Row]:
+    if where is None:
+        return
+    if is_negated and "operands" not in where:
+        yield where
+    for operand in where.get("operands", ()):
+        yield from _negated_conditions(operand, is_negated=is_negated != (where["operator"] == "Not"))
 
 
 def _operators(where: Row | None) -> set[str]:

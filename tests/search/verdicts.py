@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import weaviate
 from tests.search import program_parts
 from tests.search.aggregate_calls import Count
-from tests.search.calls import Call, uuids_of, values_of
+from tests.search.calls import Call, PlainDryRun, uuids_of, values_of
 from tests.search.causes import Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
@@ -262,7 +262,7 @@ class Run:
         shown = call
         if outcome in (WORSE, OTHERWISE_WRONG, WRONG, LOCAL) and not call.writes:
             shown, text = self._simplest(call, outcome, text)
-        given = Circumstances(shown, before, self._facts)
+        given = Circumstances(shown, before, self._facts, self.case.hides_definitions)
         if fault := known_fault(given, self.server, outcome, text):
             is_local_kinder = fault.is_noted_locally and text.endswith("in local mode, it is right")
             # Local mode copies a class for a new index, which also leaves the faults of its history behind.
@@ -332,8 +332,19 @@ class Run:
         # A workaround may put some of these objects right. A page or a count does not show which.
         remaining = stage.answer(replace(listing, way="built")).wrong_objects if disputed else disputed
         choices = [disputed, disputed & ours.wrong_objects, disputed & remaining]
+        if isinstance(call, Count) and call.where and contents.expired:
+            choices.append(disputed | self._misjudged_expired(call.where))
         is_same = bool(plain and plain.result == ours.result) or _is_explained(call, ours, choices, contents, contents)
         return _outcome(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
+
+    def _misjudged_expired(self, where: Row) -> set[str]:
+        """Return the expired objects that the server's filter gets wrong. Counts and dry runs include them."""
+        stage = self._stage
+        contents = stage.contents()
+        listed = stage.answer(PlainDryRun(where=where), stage.other)
+        if listed.error:
+            return set()
+        return (set(uuids_of(listed.result)) ^ contents.matches(where).keys()) & contents.expired
 
     def _is_steady(self, call: Call, first: Answer) -> bool:
         """Return True if new clients always get the same, and the old one never. Some faults come and go."""
