@@ -230,7 +230,7 @@ def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.diagram import diagram
     from weaviate_codegen.classes.required import with_required
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
-    from weaviate_codegen.classes.stub import check_module, write_module
+    from weaviate_codegen.classes.stub import check_module, upgrade_note, write_module
 
     out: Path | None = args.out
     picture: Path | None = args.diagram
@@ -249,6 +249,8 @@ def _classes(args: Namespace) -> int:
     if out is not None:
         if args.check:
             lines += check_module(out, classes, with_client=args.client, api=args.api, strict=args.strict)
+            if note := upgrade_note(out):
+                sys.stderr.write(f"{note}\n")
         else:
             write_module(out, classes, with_client=args.client, api=args.api, strict=args.strict)
             sys.stderr.write(f"{out}: {len(classes)} {'class' if len(classes) == 1 else 'classes'}\n")

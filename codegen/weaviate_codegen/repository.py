@@ -1,7 +1,7 @@
 """`scripts/codegen`: generates the packages in `generated/` from the descriptions in `codegen/snapshots/`.
 
-It also generates `weaviate/aio` from the blocking resources. The lock file has the sha256 of every description and
-every package, and the versions of servers and tools.
+From the code of the client, it also generates `weaviate/aio` and the stubs in `weaviate/classes/_typing/generated`.
+The lock file has the sha256 of every description and every package, and the versions of servers and tools.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from weaviate_codegen.graphql.schema_module import schema_module
 from weaviate_codegen.output import Files, compare, read_tree, replace_file, replace_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.generate import TOOLS, generate
+from weaviate_codegen.stubs import package as stubs
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -57,6 +58,7 @@ def run(root: Path, *, check: bool) -> list[str]:
     lock = dump_lock(snapshots, packages)
     folders = {f"generated/{name}": files for name, files in packages.items()}
     folders["weaviate/aio"] = aio.generate(root / "weaviate")
+    folders["weaviate/classes/_typing/generated"] = stubs.generate(root / "weaviate", folders["weaviate/aio"])
     if not check:
         for name, files in folders.items():
             replace_folder(root / name, files)

@@ -1,6 +1,6 @@
 # Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
 
-"""Types that tell a dict in a variable from one that is written out. `weaviate/classes/computed.pyi` says how."""
+"""Types that tell a dict in a variable from one that is written out. `weaviate/classes/_typing/by_checker.pyi` says how."""
 
 # pyright: reportRedeclaration=false, reportInvalidTypeVarUse=false
 
@@ -18,19 +18,21 @@ Or = TypeVar("Or", bound=Mapping[Never, Never])
 class ComputedKey(str): ...
 
 MYPY = False  # mypy takes this name for True
+TYPE_CHECKING_WITH_PYREFLY = False  # pyrefly reads both branches of `MYPY`, and takes this name for True
 
 if MYPY:
-    Computed = ComputedKey
-    COMPUTED: Any
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        Computed = ComputedKey
+        COMPUTED: Any
 
-    class _Dict(Protocol[_T_contra, _T_co]):
-        def __getitem__(self, key: _T_contra, /) -> object: ...
-        def keys(self) -> Iterable[str]: ...
+        class _Dict(Protocol[_T_contra, _T_co]):
+            def __getitem__(self, key: _T_contra, /) -> object: ...
+            def keys(self) -> Iterable[str]: ...
 
-    BuiltDict: TypeAlias = _Dict[_T, BuiltDict[_T]]
+        BuiltDict: TypeAlias = _Dict[_T, BuiltDict[_T]]
 
-    # `{"id": "a", **more}` and a comprehension fit this bound if their values have the type `Any`.
-    Unpacked = TypeVar("Unpacked", bound=Mapping[str, Never])
+        # `{"id": "a", **more}` and a comprehension fit this bound if their values have the type `Any`.
+        Unpacked = TypeVar("Unpacked", bound=Mapping[str, Never])
 else:
     class _NoStr: ...
 

@@ -139,7 +139,7 @@ def test_docstrings():
 """)
 
     assert "2 passed" in python("-m", "pytest", "-p", "weaviate_typed.pytest_plugin")
-    assert "from weaviate_typed.classes.stub_types import Client as" in (tmp_path / "library.pyi").read_text()
+    assert "from weaviate_typed.classes.client_types import" in (tmp_path / "library.pyi").read_text()
 
 
 def test_only_the_marks_that_servers_store_name_the_command_weaviate(installed):

@@ -1,9 +1,11 @@
-"""Completions: of basedpyright's language server for typed classes and dict literals, and of jedi in Jupyter."""
+"""Completions and signatures: of the language servers of basedpyright, ty and pyrefly, and of jedi in Jupyter."""
 
 import json
 import os
+import re
 import subprocess
 import sys
+from contextlib import contextmanager
 from pathlib import Path
 
 import jedi
@@ -13,6 +15,11 @@ from weaviate_codegen.cli import main as codegen
 pytestmark = pytest.mark.large_package
 
 ROOT = Path(__file__).parents[2]
+SERVERS = {
+    "basedpyright": ["basedpyright-langserver", "--stdio"],
+    "ty": ["ty", "server"],
+    "pyrefly": ["pyrefly", "lsp"],
+}
 PROGRAM = """\
 import weaviate
 from tests.typing.typed_library import Article, ArticleDetails, Author
@@ -111,7 +118,7 @@ class LanguageServer:
         while True:
             message = self._receive()
             if "method" in message and "id" in message:
-                items = message.get("params", {}).get("items", ())
+                items = (message.get("params") or {}).get("items", ())
                 self._send({"id": message["id"], "result": [{} for _ in items]})
             elif message.get("id") == number:
                 return message["result"]
@@ -142,25 +149,83 @@ def folder(tmp_path_factory):
     """A folder with the module `library` and its stub."""
     path, schema = tmp_path_factory.mktemp("program"), ROOT / "tests/data/introspection/library.schema.json"
     codegen(["classes", "--client", "--schema", str(schema), "--out", str(path / "library.py")])
-    paths = [str(ROOT), str(ROOT / "generated")]
-    path.joinpath("pyrightconfig.json").write_text(json.dumps({"extraPaths": paths}))
+    codegen(["classes", "--client", "--strict", "--schema", str(schema), "--out", str(path / "strict_library.py")])
+    paths, python = json.dumps([str(ROOT), str(ROOT / "generated")]), json.dumps(sys.executable)
+    path.joinpath("pyrightconfig.json").write_text(f'{{"extraPaths": {paths}}}')
+    path.joinpath("ty.toml").write_text(f"[environment]\npython = {python}\nextra-paths = {paths}")
+    path.joinpath("pyrefly.toml").write_text(f"python-interpreter-path = {python}\nsearch-path = {paths}")
     return path
+
+
+@contextmanager
+def started(name, folder):
+    program, *arguments = SERVERS[name]
+    command = Path(sys.executable).with_name(program)
+    if not command.exists():
+        pytest.skip(f"{program} is not installed next to this Python")
+    server = LanguageServer([command, *arguments])
+    root = {"uri": folder.as_uri(), "name": "root"}
+    try:
+        server.ask(
+            "initialize",
+            {"processId": os.getpid(), "rootUri": root["uri"], "capabilities": {}, "workspaceFolders": [root]},
+        )
+        server.notify("initialized", {})
+        yield server
+    finally:
+        server.close()
 
 
 @pytest.fixture(scope="module")
 def server(folder):
-    command = Path(sys.executable).with_name("basedpyright-langserver")
-    if not command.exists():
-        pytest.skip("basedpyright-langserver is not installed next to this Python")
-    server = LanguageServer([command, "--stdio"])
-    root = {"uri": folder.as_uri(), "name": "root"}
-    server.ask(
-        "initialize",
-        {"processId": os.getpid(), "rootUri": root["uri"], "capabilities": {}, "workspaceFolders": [root]},
-    )
-    server.notify("initialized", {})
-    yield server
-    server.close()
+    with started("basedpyright", folder) as server:
+        yield server
+
+
+@pytest.fixture(scope="module", params=SERVERS)
+def any_server(request, folder):
+    if request.param == "basedpyright":
+        yield request.getfixturevalue("server")
+    else:
+        with started(request.param, folder) as server:
+            yield server
+
+
+def ask_at_the_end(server, method, path, line):
+    """Open a strict program that ends with this line, and ask about the place where its user is typing."""
+    start = 'from strict_library import Article, TypedClient\nclient = TypedClient(":memory:")\n'
+    document = {"uri": path.as_uri(), "languageId": "python", "version": 1, "text": start + closed(line)}
+    path.write_text(document["text"])
+    server.notify("textDocument/didOpen", {"textDocument": document})
+    position = {"line": 2, "character": len(line)}
+    return server.ask(f"textDocument/{method}", {"textDocument": {"uri": document["uri"]}, "position": position})
+
+
+@pytest.mark.parametrize(
+    "line", ["Article.", 'client.query.get(Article, [Article.title]).with_bm25("a").do()[0].'], ids=["class", "result"]
+)
+def test_every_editor_completes_properties(line, any_server, folder):
+    answer = ask_at_the_end(any_server, "completion", folder / f"properties_{len(line)}.py", line)
+
+    items = answer["items"] if isinstance(answer, dict) else answer
+    assert {"title", "additional"} <= {item["label"] for item in items}
+
+
+@pytest.mark.parametrize(
+    ("line", "first"),
+    [
+        ("client.query.get(Article, ", r"class_name: (type\[)?Selects"),
+        ("client.data_object.create(", "data_object: NeedsNoTenant"),
+        ("client.query.get(Article).with_where(", r"content: .*Condition\[Article"),
+    ],
+)
+def test_every_editor_shows_the_usual_call_first_and_documents_each(line, first, any_server, folder):
+    shown = ask_at_the_end(any_server, "signatureHelp", folder / f"signature_{line.encode().hex()}.py", line)
+
+    signatures = shown["signatures"]
+    assert re.search(first, signatures[0]["label"])
+    assert not re.search(r"\b_+:", signatures[shown.get("activeSignature") or 0]["label"])
+    assert [each["label"] for each in signatures if not each.get("documentation")] == []
 
 
 @pytest.mark.parametrize("place", OFFERED | ONLY)

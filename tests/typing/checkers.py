@@ -1,9 +1,10 @@
-"""Runs mypy and basedpyright, both strict, on programs in a folder."""
+"""Runs type checkers on programs in a folder: mypy and basedpyright in strict mode, ty and pyrefly as they come."""
 
 from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -47,6 +48,27 @@ def basedpyright(folder: Path, *files: str) -> list[Message]:
             item["message"],
         )
         for item in json.loads(printed)["generalDiagnostics"]
+    ]
+
+
+def ty(folder: Path, *files: str) -> list[Message]:
+    paths = [f"--extra-search-path={path}" for path in PATHS]
+    printed = _run(folder, "ty", "check", f"--python={sys.executable}", "--output-format=concise", *paths, *files)
+    found = re.findall(r"(?m)^(\S+):(\d+):\d+: (\w+)(\[.*)", printed)
+    return [Message(Path(file).name, int(line), severity != "info", text) for file, line, severity, text in found]
+
+
+def pyrefly(folder: Path, *files: str) -> list[Message]:
+    folder.joinpath("pyrefly.toml").write_text(f"search-path = {json.dumps(['.', *PATHS])}")
+    options = [f"--python-interpreter-path={sys.executable}", "--output-format=json"]
+    return [
+        Message(
+            Path(item["path"]).name,
+            item["line"],
+            item["name"] != "reveal-type",
+            f"[{item['name']}] {item['description']}",
+        )
+        for item in json.loads(_run(folder, "pyrefly", "check", *options, *files))["errors"]
     ]
 
 

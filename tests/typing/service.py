@@ -16,9 +16,14 @@ DATA = HERE.parent / "data" / "typing"
 PIECES: dict[str, dict[str, str]] = tomllib.loads(HERE.joinpath("service.toml").read_text())
 WRONG = {name: re.sub("<<(.*?)~(.*?)>>", r"\1", code) for name, code in PIECES["mistakes"].items()}
 CORRECTED = {name: re.sub("<<(.*?)~(.*?)>>", r"\2", code) for name, code in PIECES["mistakes"].items()}
-GROUPS = {"wrong": WRONG, "corrected": CORRECTED, "right": PIECES["right"]}
+APPLICATIONS: dict[str, str] = tomllib.loads(HERE.joinpath("applications.toml").read_text())
+RIGHT = PIECES["right"] | APPLICATIONS
+GROUPS = {"wrong": WRONG, "corrected": CORRECTED, "right": RIGHT}
 SCHEMA = DATA / "service.schema.json"
 MARKED = "strict_results.py"
+
+MODULES = ("strict_plain", "strict_names", "strict_odd", "loose_names", "required_loose")
+"""The generated modules without a stub, which checkers read too."""
 
 NEED_STRICT = set(list(WRONG)[:21])
 """The first 17 mistakes read what was not selected, and the next 4 compare words."""
@@ -30,7 +35,20 @@ LOOK_LIKE_RIGHT_CODE = {
 }
 """No type distinguishes these from GraphQL text in a list, a boost such as "subject^1.5", or a nested path."""
 MISSED = {"loose": NEED_STRICT | LOOK_LIKE_RIGHT_CODE, "strict": set[str]()}
-MISSED_BY_MYPY = {"loose": {"property of a dict sort", "property of a facet"}, "strict": {"property of a dict sort"}}
+IN_STRINGS_AND_DICTS = set(list(WRONG)[21:37])
+"""These 16 mistakes are in a string, a dict, or the argument of `with_additional`."""
+UNSELECTED = set(list(WRONG)[:17]) - {
+    "reference of the default selection",
+    "blob of the default selection",
+    "unselected vector",
+}
+"""ty knows only the default selection."""
+MISSED_BY: dict[str, dict[str, set[str]]] = {
+    "mypy": {"loose": {"property of a dict sort", "property of a facet"}, "strict": {"property of a dict sort"}},
+    "basedpyright": {"loose": set(), "strict": set()},
+    "ty": {"loose": IN_STRINGS_AND_DICTS, "strict": IN_STRINGS_AND_DICTS | UNSELECTED},
+    "pyrefly": {"loose": IN_STRINGS_AND_DICTS, "strict": IN_STRINGS_AND_DICTS | {"unselected nested object"}},
+}
 REFUSED = {
     "loose": set[str](),
     "strict": {"selection that grows", "clause as a statement"},
@@ -70,6 +88,8 @@ def write_programs(folder: Path) -> dict[str, dict[int, str]]:
         ("loose_service", SCHEMA, ["--client"]),
         ("strict_service", SCHEMA, ["--client", "--strict"]),
         ("strict_library", library, ["--client", "--strict"]),
+        ("required_service", SCHEMA, ["--client", "--strict", "--required=Ticket.*"]),
+        ("required_loose", SCHEMA, ["--required=Customer.name"]),
         ("strict_plain", SCHEMA, ["--strict"]),
         ("strict_names", DATA / "names.schema.json", ["--strict"]),
         ("loose_names", DATA / "names.schema.json", []),
@@ -77,8 +97,8 @@ def write_programs(folder: Path) -> dict[str, dict[int, str]]:
     ]:
         codegen(["classes", *options, f"--schema={schema}", f"--out={folder / name}.py"])
     shutil.copy(DATA / MARKED, folder)
-    files: dict[str, dict[int, str]] = {f"{name}.py": {} for name in ("strict_plain", "strict_names", "strict_odd")}
+    files: dict[str, dict[int, str]] = {f"{name}.py": {} for name in MODULES}
     for mode, (group, pieces) in itertools.product(("loose", "strict"), GROUPS.items()):
         text, files[f"{mode}_{group}.py"] = program(f"{mode}_service", pieces)
         folder.joinpath(f"{mode}_{group}.py").write_text(text)
-    return files | {"loose_names.py": {}, MARKED: {}}
+    return files | {MARKED: {}}

@@ -1,7 +1,8 @@
-"""What mypy and basedpyright find in everyday programs. Each runs once; `pytest -s` prints the figures."""
+"""What four type checkers find in everyday programs. Each runs once; `pytest -s` prints the figures."""
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 import tomllib
@@ -31,8 +32,13 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
-MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "lenient.py", "rest_bodies.py")
-"""Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
+MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "lenient.py", "rest_bodies.py", "pages.py")
+"""Programs in which a comment at the end of a line says who flags it.
+
+All checkers flag "# everywhere". mypy and basedpyright flag "# mistake", and the others may. Any other comment names
+the checkers.
+"""
+THOROUGH, FAST = ("mypy", "basedpyright"), ("ty", "pyrefly")
 SCREEN = 24 * 80
 FIRST_LINE = START.count("\n") + 1
 STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}
@@ -42,6 +48,13 @@ NOT_FOUND = {
     "classes": NEVER_FOUND,
     "dicts": NEVER_FOUND | {"mean of a text", "property behind a reference", "property that was not selected"},
 }
+NEED_A_THOROUGH_CHECKER = {
+    *("backend of a backup", "consistency level of a query", "fusion type", "provider"),
+    *("changed setting", "data type", "distance metric", "setting of a vectorizer", "setting of an index"),
+    *("vector name in a hybrid search", "vector name in a search", "vector name in a write"),
+}
+"""The mistakes with typed classes that are in a string or a dict."""
+NOT_FOUND_BY = {"ty": NEED_A_THOROUGH_CHECKER | {"option of a search"}, "pyrefly": NEED_A_THOROUGH_CHECKER}
 CAUSES = {
     "class name": "Artikel",
     "selected property": "titel",
@@ -68,6 +81,11 @@ CAUSES = {
 """A pattern that the errors for a mistake in v3's dicts must contain."""
 
 
+def thing(number: int) -> dict[str, object]:
+    properties = [{"name": f"name{number}", "dataType": ["text"]}]
+    return {"class": f"Thing{number}", "properties": properties, "multiTenancyConfig": {"enabled": number == 17}}
+
+
 def write_programs(folder: Path) -> list[str]:
     for name, schema in ("library", "introspection/library"), ("odd", "typing/odd"):
         codegen(["classes", "--client", f"--schema={DATA / schema}.schema.json", f"--out={folder / name}.py"])
@@ -75,6 +93,8 @@ def write_programs(folder: Path) -> list[str]:
         '{"class": "Ticket", "properties": [{"name": "uuid", "dataType": ["text"]}]}'
     )
     codegen(["classes", f"--schema={folder / 'own_uuid.json'}", f"--out={folder / 'own_uuid.py'}"])
+    folder.joinpath("many.json").write_text(json.dumps({"classes": [thing(number) for number in range(20)]}))
+    codegen(["classes", "--client", "--strict", f"--schema={folder / 'many.json'}", f"--out={folder / 'many.py'}"])
     for name in MARKED:
         shutil.copy(DATA / "typing" / name, folder)
     everyday = folder.joinpath("everyday.py").read_text()
@@ -99,7 +119,7 @@ class Run(NamedTuple):
     service_messages: list[checkers.Message]
 
 
-@pytest.fixture(scope="module", params=["mypy", "basedpyright"])
+@pytest.fixture(scope="module", params=[*THOROUGH, *FAST])
 def run(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Run:
     """One run of a checker for the programs of this file and those of service.py."""
     checker, folder = request.param, tmp_path_factory.mktemp("programs")
@@ -110,24 +130,65 @@ def run(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
     return Run(checker, folder, everyday, service_files, [item for item in messages if item.file in service_files])
 
 
-@pytest.mark.tools
-def test_mistakes_are_found_right_forms_pass_and_results_are_typed(run: Run) -> None:
-    checker, folder, messages = run.checker, run.folder, run.everyday_messages
-
-    errors = {(item.file, item.line): item.text for item in messages if item.is_error}
-    marked = {
+def flagged(folder: Path, files: tuple[str, ...], *marks: str) -> set[tuple[str, int]]:
+    """Return the lines whose last comment has one of these words."""
+    return {
         (name, number)
-        for name in MARKED
+        for name in files
         for number, line in enumerate(folder.joinpath(name).read_text().splitlines(), 1)
-        if line.endswith(("# mistake", f"# {checker}"))
+        if "  # " in line and {*line.rpartition("  # ")[2].split()} & {*marks}
     }
-    assert folder.joinpath("everyday.py").read_text().count("def piece_") == len(MISTAKES) == 60
-    assert {at: text for at, text in errors.items() if at not in marked and not at[0].startswith("wrong")} == {}
-    assert marked <= errors.keys()
+
+
+def is_refusal(message: checkers.Message) -> bool:
+    """Return False for a failed `assert_type` of ty or pyrefly that only knows less: it refuses no program."""
+    is_assertion = re.match(r"\[(type-assertion-failure|assert-type)\]", message.text)
+    return message.is_error and not (is_assertion and re.search(r"Unknown|\| Any|\(Any,", message.text))
+
+
+@pytest.mark.tools
+def test_only_the_marked_lines_are_flagged(run: Run) -> None:
+    files, messages = (*MARKED, service.MARKED), [*run.everyday_messages, *run.service_messages]
+    has_pieces = {file for file, pieces in run.service_files.items() if pieces} | {"wrong_classes.py", "wrong_dicts.py"}
+    errors = {(item.file, item.line): item.text for item in messages if is_refusal(item)}
+    allowed = flagged(run.folder, files, "everywhere", "mistake", run.checker)
+    required = allowed if run.checker in THOROUGH else flagged(run.folder, files, "everywhere", run.checker)
+
+    assert {at: text for at, text in errors.items() if at not in allowed and at[0] not in has_pieces} == {}
+    assert required - errors.keys() == set()
+
+
+@pytest.mark.tools
+def test_results_are_typed(run: Run) -> None:
+    types = {RESULTS[item.line - FIRST_LINE]: item.text for item in run.everyday_messages if item.file == "results.py"}
+
+    # A score is `float | Any`, which is checked as a float.
+    untyped = [result for result, text in types.items() if re.search(r"(?<!float \| )\b(Any|Unknown)\b", text)]
+
+    print(f"{run.checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
+    assert len(types) == len(RESULTS)
+    assert len(untyped) <= 3
+
+
+@pytest.mark.tools
+def test_everyday_mistakes_are_found(run: Run) -> None:
+    checker, messages = run.checker, run.everyday_messages
+
+    errors = {(item.file, item.line) for item in messages if item.is_error}
+    assert run.folder.joinpath("everyday.py").read_text().count("def piece_") == len(MISTAKES) == 60
     for style, expected in NOT_FOUND.items():
         missed = {name for line, name in enumerate(MISTAKES, FIRST_LINE) if (f"wrong_{style}.py", line) not in errors}
         print(f"{checker} finds {len(MISTAKES) - len(missed)} of {len(MISTAKES)} mistakes with {style}")
-        assert missed == expected
+        if checker in THOROUGH or style == "classes":
+            assert missed == expected | NOT_FOUND_BY.get(checker, set[str]())
+
+
+@pytest.mark.tools
+def test_errors_name_their_cause_and_fit_a_screen(run: Run) -> None:
+    if run.checker in FAST:
+        pytest.skip("it misses most mistakes in dicts")
+    checker, messages = run.checker, run.everyday_messages
+
     for name, cause in CAUSES.items():
         place = "wrong_dicts.py", FIRST_LINE + list(MISTAKES).index(name)
         assert re.search(cause, " ".join(item.text for item in messages if item.is_error and item[:2] == place)), name
@@ -136,33 +197,23 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(run: Run) -> 
         lengths[item.file, item.line] += len(item.text) * item.file.startswith("wrong")
     print(f"{checker} reports a mistake in at most {max(lengths.values())} characters")
     assert max(lengths.values()) < SCREEN
-    types = {RESULTS[item.line - FIRST_LINE]: item.text for item in messages if item.file == "results.py"}
-    # A score is `float | Any`, which is checked as a float.
-    untyped = [result for result, text in types.items() if re.search(r"(?<!float \| )\b(Any|Unknown)\b", text)]
-    print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
-    assert len(types) == len(RESULTS)
-    assert len(untyped) <= 3
 
 
 @pytest.mark.tools
 def test_the_mistakes_of_a_service_are_found_and_only_the_listed_pieces_refused(run: Run) -> None:
-    checker, folder, files, messages = run.checker, run.folder, run.service_files, run.service_messages
+    checker, files, messages = run.checker, run.service_files, run.service_messages
 
     errors = [item for item in messages if item.is_error]
-    flagged = {file: {names.get(item.line) for item in errors if item.file == file} for file, names in files.items()}
+    pieces = {file: {names.get(item.line) for item in errors if item.file == file} for file, names in files.items()}
     for mode in "loose", "strict":
-        missed = service.WRONG.keys() - flagged[f"{mode}_wrong.py"]
+        missed = service.WRONG.keys() - pieces[f"{mode}_wrong.py"]
         print(f"{checker}, {mode}: of {len(service.WRONG)} mistakes, {len(missed)} are missed: {sorted(missed)}")
-        assert missed == service.MISSED[mode] | (service.MISSED_BY_MYPY[mode] if checker == "mypy" else set[str]())
-        assert flagged[f"{mode}_right.py"] == service.REFUSED[mode]
-        assert flagged[f"{mode}_corrected.py"] == set()
-    lines = folder.joinpath(service.MARKED).read_text().splitlines()
-    marked = {number for number, line in enumerate(lines, 1) if line.endswith(("# mistake", f"# {checker}"))}
-    assert {item.line for item in errors if item.file == service.MARKED} == marked
-    assert [item for item in errors if item.file != service.MARKED and item.line not in files.get(item.file, ())] == []
+        assert missed == service.MISSED[mode] | service.MISSED_BY[checker][mode]
+        assert pieces[f"{mode}_right.py"] == (service.REFUSED[mode] if checker != "ty" else set())
+        assert pieces[f"{mode}_corrected.py"] == set()
     for name, cause in service.CAUSES.items():
         own = [item for item in messages if item.file == "strict_wrong.py" and files[item.file][item.line] == name]
-        assert cause in " ".join(item.text for item in own), name
+        assert checker in FAST or cause in " ".join(item.text for item in own), name
 
 
 def test_no_resource_of_a_client_has_any_as_an_argument(tmp_path: Path) -> None:
@@ -170,7 +221,7 @@ def test_no_resource_of_a_client_has_any_as_an_argument(tmp_path: Path) -> None:
     schema = DATA / "introspection" / "library.schema.json"
     codegen(["classes", "--client", f"--schema={schema}", f"--out={tmp_path / 'library.py'}"])
 
-    arguments = re.findall(r"^    \w+: _\w+\[(queries\..*)\]$", tmp_path.joinpath("library.pyi").read_text(), re.M)
+    arguments = re.findall(r"clients\.\w+\[\s*(queries\..*)", tmp_path.joinpath("library.pyi").read_text())
 
     assert len(arguments) >= 4
     assert [each for each in arguments if "Any" in each] == []

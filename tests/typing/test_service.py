@@ -13,7 +13,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.typing.service import CORRECTED, PIECES, REFUSED, SCHEMA, program
+from tests.typing.service import CORRECTED, REFUSED, RIGHT, SCHEMA, program
 from weaviate.local import HashingVectorizer, word_reranker
 
 CANNOT_RUN = {
@@ -38,7 +38,7 @@ def test_the_right_pieces_and_the_corrected_mistakes_run(
 ) -> None:
     codegen(["classes", "--client", *options, f"--schema={SCHEMA}", f"--out={tmp_path / 'service.py'}"])
     module = load(tmp_path / "service.py")
-    pieces = PIECES["right"] | {f"corrected {name}": code for name, code in CORRECTED.items()}
+    pieces = RIGHT | {f"corrected {name}": code for name, code in CORRECTED.items()}
     functions: dict[str, Any] = {}
     monkeypatch.setitem(sys.modules, "service", module)
     exec(program("service", pieces)[0], functions)

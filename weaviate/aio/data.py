@@ -14,9 +14,13 @@ from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import object_origin, objects
 from weaviate.data.crud_data import (
+    ExactBatches,
     ExactExportOptions,
     ExactPageOptions,
+    ExactPages,
     ExportOptions,
+    FilteredBatches,
+    FilteredPages,
     ListOptions,
     PageOptions,
     ReadOptions,
@@ -35,8 +39,9 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, Selects, Tag
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
-    from weaviate.classes.record import A, Model
+    from weaviate.classes.record import A, Model, V
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
     from weaviate.data.export import AsyncExport
@@ -354,6 +359,22 @@ class AsyncDataObject:
         return await self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
     @overload
+    def iterate(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredPages],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def iterate(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactPages],
+    ) -> AsyncIterator[Result]: ...
+    @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> AsyncIterator[A]: ...
@@ -401,6 +422,22 @@ class AsyncDataObject:
             for item in cursor.typed(page):
                 yield item
 
+    @overload
+    def export(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredBatches],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def export(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactBatches],
+    ) -> AsyncExport[Result]: ...
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> AsyncExport[A]: ...
     @overload

@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
+    from weaviate.classes._typing.selections import AsyncSelectedGet, HasDefault, Items, Owner, Result, Selects, Tag
     from weaviate.classes.queries import HasRows, Selection
     from weaviate.classes.record import A, V, WithVectorNames
-    from weaviate.classes.selected_queries import AsyncSelectedGet, HasDefault, Items, Owner, Result, Selects, Tag
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast, overload
 
-from weaviate.classes.expressions import Comparable, T, UuidExpression, Value, group_value
+from weaviate.classes.expressions import Comparable, Moment, T, UuidExpression, Value, group_value
 from weaviate.classes.property_paths import R, Selectable, field
 from weaviate.classes.record import M, Record, additional_of, from_row, origin_of
 from weaviate.exceptions import QueryValueError
@@ -154,12 +154,12 @@ class AdditionalExpression(Generic[R, V]):
         return _Id("id", self._step, "valueText")
 
     @property
-    def creation_time(self) -> Comparable[R, datetime.datetime]:
+    def creation_time(self) -> Moment[R]:
         """The time when the object was created. Filters need the class's `indexTimestamps`."""
         return _Time("_creationTimeUnix", self._step, "valueDate")
 
     @property
-    def last_update_time(self) -> Comparable[R, datetime.datetime]:
+    def last_update_time(self) -> Moment[R]:
         """The time of the last change. Filters need the class's `indexTimestamps`."""
         return _Time("_lastUpdateTimeUnix", self._step, "valueDate")
 
@@ -398,7 +398,7 @@ class _Id(UuidExpression[R], AdditionalField[R]):
         return values.id
 
 
-class _Time(Comparable[R, datetime.datetime], AdditionalField[R]):
+class _Time(Moment[R], AdditionalField[R]):
     __slots__ = ()
 
     def _read(self, values: AdditionalValues[Any, Any]) -> Any:

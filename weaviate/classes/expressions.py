@@ -260,7 +260,25 @@ class BooleanExpression(Comparable[R, bool], Sortable[R]):
         return BooleanMetrics(own_name(self, "an aggregate"))
 
 
-class DateExpression(Comparable[R, datetime.datetime], Sortable[R]):
+class Moment(Comparable[R, datetime.datetime]):
+    """A query expression for a time. Filters also take a `date`, which means its midnight in UTC."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        def __eq__(self, value: datetime.date, /) -> Condition[R]: ...  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+        def __ne__(self, value: datetime.date, /) -> Condition[R]: ...  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+        def __hash__(self) -> int: ...
+        def __lt__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __le__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __gt__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __ge__(self, value: datetime.date, /) -> Condition[R]: ...
+        def contains_any(self, values: SequenceNotStr[datetime.date]) -> Condition[R]: ...
+        def contains_none(self, values: SequenceNotStr[datetime.date]) -> Condition[R]: ...
+
+
+class DateExpression(Moment[R]):
     """The query expression for a `date` property. Use it to select, filter, sort and aggregate."""
 
     __slots__ = ()
@@ -336,6 +354,22 @@ class ListExpression(Sized[R], Generic[R, T]):
     if TYPE_CHECKING:
 
         def _value(self) -> list[T]: ...
+
+
+class DateListExpression(ListExpression[R, datetime.datetime]):
+    """The query expression for a `date[]` property. Filters also take a `date`, which means its midnight in UTC."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        def __lt__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __le__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __gt__(self, value: datetime.date, /) -> Condition[R]: ...
+        def __ge__(self, value: datetime.date, /) -> Condition[R]: ...
+        def contains_any(self, values: SequenceNotStr[datetime.date]) -> Condition[R]: ...
+        def contains_all(self, values: SequenceNotStr[datetime.date]) -> Condition[R]: ...
+        def contains_none(self, values: SequenceNotStr[datetime.date]) -> Condition[R]: ...
 
 
 class UuidListExpression(ListExpression[R, uuid.UUID | str]):

@@ -1,7 +1,7 @@
 """Queries for typed classes. Their results are objects and metrics instead of dicts."""
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
-# pyright: reportPrivateUsage=false, reportMissingModuleSource=false
+# pyright: reportPrivateUsage=false
 
 from __future__ import annotations
 
@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 
     from graphql import SelectionNode
 
-    from weaviate.classes import checked_dicts, checked_queries, checks
+    from weaviate.classes._typing import checks, dicts, queries
+    from weaviate.classes._typing.generated import clauses
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
     from weaviate.classes.implied_uuids import Place
     from weaviate.classes.metrics import Tally
@@ -60,9 +61,9 @@ if TYPE_CHECKING:
     The default lets any query be a `TypedGet[Article]`.
     """
     Checks_co = typing_extensions.TypeVar("Checks_co", covariant=True, default=checks.NoChecks)
-    """On a `TypedClient`, the names and dicts that the clauses take. See `checks.pyi`."""
-    Ready: TypeAlias = "checked_queries.Ready"
-    ReadyQuery = TypeVar("ReadyQuery", bound="checked_queries.HasTenant")
+    """On a `TypedClient`, the names and dicts that the clauses take. See `_typing/checks.pyi`."""
+    Ready: TypeAlias = "queries.Ready"
+    ReadyQuery = TypeVar("ReadyQuery", bound="queries.HasTenant")
 else:
     Row = TypeVar("Row")
     OtherText = TypeVar("OtherText")
@@ -166,9 +167,7 @@ class TypedGetQuery(
         self._has_default_selection = False
         return self
 
-    def with_sort(
-        self, content: Ordering[A] | Sequence[Ordering[A]] | Sort | AnyDict | Sequence[Sort | AnyDict]
-    ) -> Self:
+    def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
         items: Sequence[Any] = cast("Any", content) if isinstance(content, (list, tuple)) else [content]
         return super().with_sort([item.content if isinstance(item, Ordering) else item for item in items])
@@ -194,7 +193,7 @@ class TypedGetQuery(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | checked_dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> Self:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
@@ -207,7 +206,7 @@ class TypedGetQuery(
         """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
-    def with_consistency_level(self, consistency_level: checked_dicts.Level | OtherText) -> Self:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+    def with_consistency_level(self, consistency_level: dicts.Level | OtherText) -> Self:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
         return super().with_consistency_level(consistency_level)
 
@@ -224,7 +223,7 @@ class TypedGetQuery(
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
         *,
-        provider: checked_dicts.Provider | OtherText | None = None,
+        provider: dicts.Provider | OtherText | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
     ) -> Self:
@@ -294,7 +293,7 @@ class TypedGetQuery(
 
 
 if TYPE_CHECKING:
-    GetClauses = checked_queries.TypedClauses  # with overloads for checked and computed names
+    GetClauses = clauses.TypedGetClauses  # with overloads for checked and computed names
 else:
     GetClauses = TypedGetQuery
 
@@ -512,7 +511,7 @@ class TypedAggregateQuery(
 
 
 if TYPE_CHECKING:
-    AggregateClauses = checked_queries.TypedAggregateClauses
+    AggregateClauses = clauses.TypedAggregateClauses
 else:
     AggregateClauses = TypedAggregateQuery
 

@@ -31,7 +31,7 @@ from weaviate.types import TypedClass, is_list
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from weaviate.classes import checks
+    from weaviate.classes._typing import checks
     from weaviate.classes.additional import Additional
     from weaviate.classes.expressions import UuidExpression
     from weaviate.types import UUID, JsonObject

@@ -13,6 +13,7 @@ from weaviate._core.arguments import is_uuid, rfc3339
 from weaviate.classes.expressions import (
     BooleanExpression,
     DateExpression,
+    DateListExpression,
     GeoExpression,
     IntExpression,
     ListExpression,
@@ -326,6 +327,17 @@ class DateList(ListProperty[datetime.datetime, datetime.datetime, Missing]):
 
     data_type = "date[]"
     codec = Date.codec
+    expression_type = DateListExpression
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[M], /) -> DateListExpression[M]: ...
+        @overload
+        def __get__(self, instance: Behind[R], owner: object, /) -> DateListExpression[R]: ...
+        @overload
+        def __get__(self, instance: Record, owner: object, /) -> list[datetime.datetime] | Missing: ...
+        def __get__(self, instance: Any, owner: object, /) -> Any: ...
 
 
 class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str", Missing]):

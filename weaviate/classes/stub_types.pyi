@@ -1,7 +1,4 @@
-"""All that the stubs of `weaviate-codegen classes --client` import, beside the names of `weaviate.classes`.
-
-Stubs of earlier versions import from here too, so a name may move behind this module, but never leave it.
-"""
+"""The names that the stubs of 0.5.0 and 0.6.0 import. Add none here: later stubs import `client_types.pyi`."""
 
 from weaviate_graphql import arguments
 
@@ -20,9 +17,9 @@ from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checked_queries as queries
-from weaviate.classes import selected_queries as selected
-from weaviate.classes.checked_rest import AsyncRest, Rest
-from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
+from weaviate.classes._typing import selections as selected
+from weaviate.classes._typing.by_checker import COMPUTED, BuiltDict, BuiltNames, Computed
+from weaviate.classes._typing.rest import AsyncRest, Rest
 from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
 from weaviate.classes.queries import Selection
 from weaviate.classes.record import A, Model, Typed, WithVectorNames

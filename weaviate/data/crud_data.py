@@ -21,8 +21,9 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, Selects, Tag
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
-    from weaviate.classes.record import A, Model
+    from weaviate.classes.record import A, Model, V
     from weaviate.connect.connection import Connection
     from weaviate.data.export import Export
     from weaviate.data.object_reader import Cursor
@@ -72,8 +73,11 @@ class _ExactFilter(TypedDict, total=False):
     exact: Required[Literal[True]]
 
 
-class _Pages(TypedDict, total=False):
+class _Properties(TypedDict, total=False):
     properties: Sequence[str | Selectable[Any]] | None
+
+
+class _Pages(TypedDict, total=False):
     consistency_level: ConsistencyLevel | str | None
     tenant: str | None
     include: Sequence[str] | None
@@ -81,16 +85,23 @@ class _Pages(TypedDict, total=False):
     after: UUID | None
 
 
-class PageOptions(_Pages, _Filter, total=False):
+class FilteredPages(_Pages, _Filter, total=False):
+    """The arguments of `iterate` beside `properties`."""
+
+
+class ExactPages(_Pages, _ExactFilter, total=False):
+    """The arguments of `iterate` with `exact=True`, beside `properties`."""
+
+
+class PageOptions(FilteredPages, _Properties, total=False):
     """The arguments of `iterate`."""
 
 
-class ExactPageOptions(_Pages, _ExactFilter, total=False):
+class ExactPageOptions(ExactPages, _Properties, total=False):
     """The arguments of `iterate` with `exact=True`."""
 
 
 class _Batches(TypedDict, total=False):
-    properties: Sequence[str | Selectable[Any]] | None
     vectors: bool | Sequence[str]
     tenant: str | None
     parallel: int
@@ -100,11 +111,19 @@ class _Batches(TypedDict, total=False):
     progress: bool | None
 
 
-class ExportOptions(_Batches, _Filter, total=False):
+class FilteredBatches(_Batches, _Filter, total=False):
+    """The arguments of `export` beside `properties`."""
+
+
+class ExactBatches(_Batches, _ExactFilter, total=False):
+    """The arguments of `export` with `exact=True`, beside `properties`."""
+
+
+class ExportOptions(FilteredBatches, _Properties, total=False):
     """The arguments of `export`."""
 
 
-class ExactExportOptions(_Batches, _ExactFilter, total=False):
+class ExactExportOptions(ExactBatches, _Properties, total=False):
     """The arguments of `export` with `exact=True`."""
 
 
@@ -369,6 +388,22 @@ class DataObject:
         return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
     @overload
+    def iterate(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredPages],
+    ) -> Iterator[Result]: ...
+    @overload
+    def iterate(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactPages],
+    ) -> Iterator[Result]: ...
+    @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> Iterator[A]: ...
@@ -422,6 +457,22 @@ class DataObject:
         while page := self._connection.run(cursor.next_objects()):
             yield from cursor.typed(page)
 
+    @overload
+    def export(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredBatches],
+    ) -> Export[Result]: ...
+    @overload
+    def export(
+        self,
+        class_name: Selects[A, V, object, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactBatches],
+    ) -> Export[Result]: ...
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
     @overload

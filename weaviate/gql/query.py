@@ -16,9 +16,9 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from typing import TypeVar
 
+    from weaviate.classes._typing.selections import HasDefault, Items, Owner, Result, SelectedGet, Selects, Tag
     from weaviate.classes.queries import HasRows, Selection, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
-    from weaviate.classes.selected_queries import HasDefault, Items, Owner, Result, SelectedGet, Selects, Tag
     from weaviate.connect.connection import Connection
     from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from weaviate_codegen.errors import CodegenError
 
-_INSTALLED = "weaviate.classes.stub_types"
+_INSTALLED = "weaviate.classes.client_types"
 
 
 def api_import(api: str | None) -> str:

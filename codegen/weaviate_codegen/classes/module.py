@@ -20,6 +20,9 @@ if TYPE_CHECKING:
     from weaviate_codegen.classes.schema import Class, Nested, Property
 
 _INTRODUCTION = '''\
+# pyright: standard
+# pyrefly: ignore-errors
+# ty: ignore[incompatible-attribute-override, incompatible-mutable-override, invalid-base, unused-ignore-comment]
 """Typed classes, one for each class of a Weaviate schema."""
 
 from __future__ import annotations

@@ -71,6 +71,9 @@ _PUBLIC = frozenset(
 )
 """The types that programs import. `weaviate.classes.client_name` knows them too."""
 
+_FOR_MYPY = "if checker.MYPY:\n    if not checker.TYPE_CHECKING_WITH_PYREFLY:"
+"""pyrefly reads the branch of `MYPY` too."""
+
 _LENIENT = """\
 _AnyWhere: typing.TypeAlias = {} | dicts.AnyOperands | dicts.ComputedFilter
 class _LenientArguments(_api_.Arguments[str], typing.Generic[_Vector]):
@@ -115,7 +118,7 @@ class Dicts:
         yield from self._for_each_class(self._shared)
         yield from self._for_each_class(self._names)
         if self._classes:
-            yield "\n".join(["if dicts.MYPY:", *self._for_each_class(self._for_mypy, indent="    ")])
+            yield "\n".join([_FOR_MYPY, *self._for_each_class(self._for_mypy, indent="        ")])
             yield "\n".join(["else:", *self._for_each_class(self._for_pyright, indent="    ")])
         if not all(item.is_strict for item in self._classes.values()):
             yield _LENIENT.format(" | ".join(f"_api_.{name}[str]" for names in _FILTERS.values() for name in names))
@@ -143,8 +146,6 @@ class Dicts:
         }
         aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
-        one = self.name(item, "OneSelected")  # editors offer no names from the bound of a variable
-        yield f'{one} = _TypeVar_("{one}", bound={self.name(item, "Selected")})'
         # pyright completes names in no generic TypedDict.
         yield f"class {self.name(item, 'Sort')}(_api_.Sort[{self.name(item, 'Names')}]): ..."
         filters = {
@@ -183,8 +184,12 @@ class Dicts:
         yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         names = ", ".join(self.name(item, each) for each in ("Where", "Filter", "Names", "Sort", "Texts", "Keywords"))
         checks, arguments = self.name(item, "Checks"), f"_api_.Arguments[{literal(item.vectors)}]"
-        holder = "queries.Names" if item.is_strict else "queries.LenientNames"
-        yield f"class {checks}(queries.Checks[{holder}[{names}], {arguments}], typing.Protocol): ..."
+        if item.is_strict:
+            yield from self._boost(item)
+            names = f"checks.StrictNames[{names}, {self.name(item, 'Boost')}]"
+        else:
+            names = f"checks.LenientNames[{names}]"
+        yield f"class {checks}(checks.Checks[{names}, {arguments}], typing.Protocol): ..."
         if not item.is_strict:
             yield self._class_checks(item)
         for kind, row in ("Get", "Row"), ("Aggregate", "Metrics"):
@@ -194,6 +199,12 @@ class Dicts:
         stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
         yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
 
+    def _boost(self, item: Class) -> Iterator[str]:
+        """Yield the dicts of `with_boost`. pyright refuses a generic TypedDict if no given key has its variable."""
+        condition, where, names = (self.name(item, each) for each in ("BoostCondition", "Where", "Names"))
+        yield f"class {condition}(dicts.BoostCondition[{where}, {names}]): ..."
+        yield f"class {self.name(item, 'Boost')}(dicts.Boost[{condition}]): ..."
+
     def _class_checks(self, item: Class) -> str:
         """Return the checks of a typed class without `--strict`. They take any name where a checker needs that."""
         where = "_AnyWhere"
@@ -202,7 +213,7 @@ class Dicts:
         in_lists = f"dicts.ByChecker[{self.name(item, 'Names')}, str]"
         others = [self.name(item, each) for each in ("Sort", "Texts", "Keywords")]
         names = ", ".join([where, self.name(item, "Filter"), in_lists, *others])
-        checks = f"queries.Checks[queries.LenientClassNames[{names}], _LenientArguments[{literal(item.vectors)}]]"
+        checks = f"checks.Checks[checks.LenientClassNames[{names}], _LenientArguments[{literal(item.vectors)}]]"
         return f"class {self.name(item, 'ClassChecks')}({checks}, typing.Protocol): ..."
 
     def _has_listed_paths(self, item: Class) -> bool:
@@ -298,7 +309,9 @@ class Dicts:
             is_text = type_.startswith(("str", "_UUID_"))
             container = "list" if form not in _WRITTEN else "_SequenceNotStr_" if is_text else "_Sequence_"
             type_ = f"{container}[{type_}]"
-        return {"Stored": type_, "Input": f"_ReadOnly_[{type_} | None]"}.get(form, f"{type_} | None")
+        if form == "Row" or (form in _WRITTEN and not item.is_required):
+            type_ += " | None"
+        return f"_ReadOnly_[{type_}]" if form == "Input" else type_
 
 
 def _paths(item: Class) -> dict[str, list[str]]:

@@ -228,7 +228,7 @@ def _result_type(tree: Tree, path: str) -> str:
 
 
 def _arguments(tree: Tree, named: Named) -> str:
-    """Return the class from which the clauses of `weaviate/classes/checked_clauses.pyi` read their types."""
+    """Return the class from which the clauses of `weaviate/classes/_typing` read their types."""
 
     def known(name: str) -> str:
         return f"types.{name}" if name in named.members else "Never"

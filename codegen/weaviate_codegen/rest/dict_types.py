@@ -54,6 +54,7 @@ from typing import TYPE_CHECKING, Any, Literal, Never, Protocol, SupportsIndex, 
 
 T = TypeVar("T")
 MYPY = False  # mypy takes this name for True
+TYPE_CHECKING_WITH_PYREFLY = False  # pyrefly reads both branches of `MYPY`, and takes this name for True
 
 
 class _Indexed(Protocol):
@@ -83,7 +84,8 @@ class _List(_Items[T], list[Any]):
 
 
 if MYPY:
-    class ListOf(_List[T], _Indexed, Protocol[T]): ...
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        class ListOf(_List[T], _Indexed, Protocol[T]): ...
 else:
     class ListOf(_List[T]): ...
 '''
@@ -97,12 +99,13 @@ class {name}Keys(dict[str, Any]):
 
 
 if MYPY:
-    class _{name}Call:
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        class _{name}Call:
 {call}
-    class _{name}Lookup(_{name}Call, Protocol): ...
-    class {name}({name}Keys, _Keyed, Protocol):
-        @property
-        def __getitem__(self) -> _{name}Lookup: ...
+        class _{name}Lookup(_{name}Call, Protocol): ...
+        class {name}({name}Keys, _Keyed, Protocol):
+            @property
+            def __getitem__(self) -> _{name}Lookup: ...
 else:
     class {name}({name}Keys): ...
 """
@@ -192,7 +195,7 @@ def _result_class(name: str, members: dict[str, str]) -> str:
     get += ["key: str, default: Any = None, /) -> Any"]
     methods = {
         "get": _overloads("get", get),
-        "call": _overloads("__call__", item),
+        "call": indent(_overloads("__call__", item), "    "),
         "item": _overloads("__getitem__", item),
     }
     return _RESULT_CLASS.format(name=name, **methods)

@@ -106,12 +106,12 @@ def test_every_public_name_of_the_stub_can_be_imported(generate):
 
 def test_the_stub_imports_only_what_one_module_of_ours_keeps_for_it(generate):
     generate(ODD, "--client")
-    kept = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("stub_types.pyi").read_bytes())
+    kept = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("client_types.pyi").read_bytes())
     imports = [node for node in ast.parse(Path("made.pyi").read_bytes()).body if isinstance(node, ast.ImportFrom)]
 
     ours = {(node.module, each.name) for node in imports if "weaviate" in node.module for each in node.names}
 
-    allowed = {("weaviate.classes.stub_types", name) for name in ast.literal_eval(kept.body[-1].value)}
+    allowed = {("weaviate.classes.client_types", name) for name in ast.literal_eval(kept.body[-1].value)}
     assert ours - allowed == {("weaviate", "classes")}
 
 

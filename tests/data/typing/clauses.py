@@ -56,6 +56,17 @@ def additional_values_are_checked(client: TypedClient) -> None:
     query.with_additional([Article.additional.id, Article.word_count])  # basedpyright
 
 
+def boosts_are_checked(client: TypedClient, built: dict[str, Any]) -> None:
+    typed, named = client.query.get(Article).with_bm25("a"), client.query.get("Article").with_bm25("a")
+    where: ArticleWhere = {"path": ["title"], "operator": "Equal", "valueText": "a"}
+    typed.with_boost({"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3})
+    typed.with_boost(built).with_boost({"conditions": [{"filter": where, "weight": 2}]}).do()
+    named.with_boost({"conditions": [{"filter": {"path": ["wordCount"], "operator": "Equal", "valueInt": 1}}]}).do()
+    typed.with_boost({"conditons": []})  # mistake
+    typed.with_boost({"conditions": [{"timeDecay": {"property": "publishdAt", "scale": "7d"}}]})  # mistake
+    named.with_boost({"conditions": [{"filter": {"path": ["titel"], "operator": "Equal", "valueInt": 1}}]})  # mistake
+
+
 def options_of_providers_are_checked(client: TypedClient, loaded: dict[str, Any]) -> None:
     typed, named = client.query.get(Article), client.query.get("Article")
     options = {"temperature": 0.1}

@@ -82,6 +82,11 @@ def literals_are_checked_where_a_list_has_all(client: TypedClient, service: Serv
     )
 
 
+def a_boost_takes_any_dict(client: TypedClient, name: str, built: dict[str, Any]) -> None:
+    client.query.get(Article).with_boost({"conditions": [{"filter": built}, {"propertyValue": {"property": name}}]})
+    client.query.get("Article").with_boost({"conditions": [{"filter": built}], **built}).do()
+
+
 def unpacked_dicts(client: TypedClient, more: dict[str, Any]) -> None:
     typed, named = client.query.get(Article), client.query.get("Article", ["title"])
     typed.with_generate("a", provider="openai", options={**more}).do()

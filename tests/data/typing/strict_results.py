@@ -1,11 +1,13 @@
-"""Programs for modules of `--strict`. Both checkers flag the lines with "# mistake", and each those with its name."""
+"""Programs for modules of `--strict`. Checkers flag only the marked lines."""
 
 # ruff: noqa: B018
 
-from datetime import datetime
+from datetime import date, datetime
 from functools import reduce
 from typing import Any, assert_type
 
+import required_loose
+import required_service
 from strict_library import Article, AsyncTypedClient, Author, Journal, TypedClient
 from strict_names import Contact
 from strict_plain import Comment, Customer, Ticket
@@ -27,15 +29,15 @@ def on_a_plain_client(client: Client, wanted: list[Selectable[Ticket]], anything
     client.query.get(Ticket, [Ticket.subject, *wanted]).do()[0].body
     client.query.get(Ticket, [Ticket.subject, anything]).do()[0].body  # basedpyright
     client.query.get(Ticket, [Ticket.uuid, Ticket.subject]).do()[0].body
-    client.query.get(Ticket, [Ticket, Ticket.customer]).do()[0].screenshot  # basedpyright
+    client.query.get(Ticket, [Ticket, Ticket.customer]).do()[0].screenshot  # basedpyright pyrefly
 
 
 async def with_asyncio(client: AsyncClient) -> None:
     query = client.query.get(Ticket, [Ticket.subject]).with_additional(Ticket.additional.score).with_generate("x")
     hit = (await query.with_rerank(Ticket.body).do())[0]
     assert_type(hit.additional.score, float)
-    assert_type(hit.additional.rerank_score, float | None)
-    hit.additional.generate
+    assert_type(hit.additional.rerank_score, float)
+    assert_type(hit.additional.generate.single, str | None)
     hit.body  # mistake
 
 
@@ -67,6 +69,63 @@ def additional_values(client: Client, ticket: Ticket) -> None:
     assert_type(ticket.additional.score, float | None)
     groups = client.query.get(Ticket, [Ticket.additional.group(Ticket.body)]).do()
     [hit.body for row in groups if row.additional.group for hit in row.additional.group.hits]
+
+
+def results_keep_their_class(client: TypedClient) -> None:
+    query, additional = client.query.get(Article, [Article.title]), Article.additional
+    listed = query.with_additional([additional.score, additional.explain_score]).do()[0]
+    assert_type(listed.additional.score, float)
+    listed.body  # mistake
+    listed.titel  # everywhere
+    query.do()[0].titel  # everywhere
+    query.with_additional(additional.group(Article.body)).do()[0].titel  # everywhere
+    query.with_additional(additional.vectors("body_vector")).do()[0].titel  # everywhere
+    query.with_additional([additional.vectors(), additional.id]).do()[0].titel  # everywhere
+    query.with_additional("id").with_generate("x").with_rerank("body").do()[0].titel  # everywhere
+    client.query.get(Article, [Article.title, additional.group(Article.body)]).do()[0].titel  # everywhere
+    client.query.get(Article, [Article.titel])  # everywhere
+
+
+async def iterations_know_their_selection(client: Client, typed: TypedClient, other: AsyncTypedClient) -> None:
+    ticket = next(client.data_object.iterate(Ticket, properties=[Ticket.subject, Ticket.priority], batch_size=5))
+    assert_type(ticket.priority, int | None)
+    ticket.body  # mistake
+    ticket.bdoy  # everywhere
+    next(client.data_object.iterate(Ticket, properties=["subject"])).body
+    exported = next(iter(next(iter(client.data_object.export(Ticket, properties=[Ticket.subject])))))
+    exported.subject
+    exported.body  # mistake
+    next(typed.data_object.iterate(Article, properties=[Article.title])).body  # mistake
+    next(typed.data_object.iterate(Article, properties=[Article.title])).titel  # everywhere
+    next(typed.data_object.iterate(Journal, properties=[Journal.title], tenant="a")).issn  # mistake
+    typed.data_object.iterate(Journal, properties=[Journal.title])  # everywhere
+    [each.title async for each in other.data_object.iterate(Article, properties=[Article.title])]
+    [each.body async for each in other.data_object.iterate(Article, properties=[Article.title])]  # mistake
+
+
+def filters_take_a_date(client: TypedClient, day: date) -> None:
+    query = client.query.get(Article).with_where((Article.published_at >= day) & (Article.published_at != day))
+    query.and_where(Article.published_at.contains_any([day]) | (Article.additional.creation_time < day))
+    query.and_where(Article.published_at >= 2026)  # mistake
+    client.batch.import_objects("articles.csv", Article)
+
+
+def required_properties(client: required_service.TypedClient, customer: required_loose.Customer, uuid: str) -> None:
+    model = required_service.Ticket
+    hit = (
+        client.query.get(model, [model.subject, model.tags, model.meta.channel]).with_where(model.priority > 1).do()[0]
+    )
+    assert_type(hit.subject, str)
+    assert_type(hit.tags, list[str])
+    assert_type(customer.name, str)
+    assert_type(customer.email, str | None)
+    hit.subject.upper(), hit.meta.channel, customer.name.upper()
+    client.data_object.update(model(priority=3), uuid=uuid)
+    client.data_object.update({"priority": 3}, "Ticket", uuid)
+    hit.subject = None  # everywhere
+    model(subject=None)  # everywhere
+    hit.body  # mistake
+    client.data_object.update({"priority": None}, "Ticket", uuid)  # mistake
 
 
 def whole_objects(client: Client, uuid: str) -> None:
@@ -120,7 +179,7 @@ def whole_values(client: Client, typed: TypedClient, aclient: AsyncClient, is_ex
     words, title = Ticket.subject == "a", Article.title == "a"
     client.batch.delete_objects(Ticket, words, exact=True)
     client.batch.update_objects(Ticket, {"priority": 1}, where=words, exact=True)
-    assert_type(next(client.data_object.iterate(Ticket, where=words, exact=True, properties=[Ticket.body])), Ticket)
+    next(client.data_object.iterate(Ticket, where=words, exact=True, properties=[Ticket.body])).body
     aclient.data_object.export(Ticket, where=words, exact=True)
     client.batch.delete_objects(Ticket, Ticket.status == "open", exact=is_exact)
     client.batch.delete_objects(Ticket, words, exact=is_exact)  # mistake
@@ -128,7 +187,7 @@ def whole_values(client: Client, typed: TypedClient, aclient: AsyncClient, is_ex
     client.data_object.iterate(Ticket, where=words)  # mistake
     typed.batch.delete_objects(Article, title, exact=True)
     typed.batch.update_objects(Article, {"wordCount": 1}, where=title, exact=True)
-    assert_type(next(typed.data_object.iterate(Article, where=title, exact=True, properties=[Article.title])), Article)
+    next(typed.data_object.iterate(Article, where=title, exact=True, properties=[Article.title])).title
     typed.data_object.export(Article, where=title, exact=True)
     typed.data_object.iterate("Article", properties=["title"], exact=is_exact)
     typed.batch.delete_objects(Article, title)  # mistake

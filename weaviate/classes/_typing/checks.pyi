@@ -6,25 +6,35 @@ generated package, the installed one or that of `--api`.
 
 # The variables of `Checks` are in no member, and `Takes...` only finds out types.
 # mypy: disable-error-code="assignment, misc"
-# pyright: reportInvalidTypeVarUse=false, reportRedeclaration=false, reportAssignmentType=false
-# pyright: reportIncompatibleVariableOverride=false
+# pyright: reportInvalidTypeVarUse=false, reportIncompatibleVariableOverride=false
 
-from typing import Generic, Protocol, TypeAlias, TypeVar
+from typing import Generic, Protocol, TypeVar
+
+from weaviate.gql.searches import Boost
+from weaviate.types import AnyDict
 
 _Names_co = TypeVar("_Names_co", covariant=True)
 _Arguments_co = TypeVar("_Arguments_co", covariant=True)
 _Self_co = TypeVar("_Self_co", covariant=True)
+_Row_contra = TypeVar("_Row_contra", contravariant=True)
+_Tag_contra = TypeVar("_Tag_contra", contravariant=True)
 _Where = TypeVar("_Where")
 _Unfit = TypeVar("_Unfit")
 _Property = TypeVar("_Property")
 _Sort = TypeVar("_Sort")
 _Text = TypeVar("_Text")
 _Keywords = TypeVar("_Keywords")
+_Boost = TypeVar("_Boost")
 _Vector = TypeVar("_Vector")
 _T = TypeVar("_T")
 _U = TypeVar("_U")
 _V = TypeVar("_V")
 _W = TypeVar("_W")
+
+class Unchecked(str):
+    """Only the result of `unchecked(name)` is one."""
+
+    __slots__ = ()
 
 class Checks(Protocol[_Names_co, _Arguments_co]):
     """Its subclasses are protocols without members too, so each fits the others.
@@ -48,6 +58,15 @@ class Names(Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     text: _Text
     keywords: _Keywords
     hybrid_keywords: _Keywords
+    boost: Boost | AnyDict
+
+class StrictNames(
+    Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords],
+    Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Boost],
+):
+    """The names of a class in a `--strict` module, from 0.7.0 on."""
+
+    boost: _Boost
 
 class _AnyText(Protocol):
     """Any string. Beside `str` itself, editors would not offer the literals of a union."""
@@ -97,16 +116,10 @@ class SelectedAdds(_Selected, Adds[_Self_co, Nothing, Nothing], Protocol): ...
 class SelectedGenerates(_Selected, Generates[_Self_co, Nothing, Nothing], Protocol): ...
 class SelectedReranks(_Selected, Reranks[_Self_co, Nothing, Nothing], Protocol): ...
 
-MYPY = False  # mypy takes this name for True
+class Widens(Protocol[_Row_contra, _Tag_contra, _Self_co]):
+    """A class of a `--strict` module, which adds a tag to the selection of a row."""
 
-if MYPY:
-    MypyQuery: TypeAlias = Query[_T, _U, _V]
-    MypyGenerates: TypeAlias = Generates[_T, _U, _V]
-    PyrightQuery: TypeAlias = list[_T]  # hides an overload from mypy
-else:
-    class MypyQuery(Generic[_T, _U, _V]): ...  # hides an overload from pyright and editors
-    class MypyGenerates(Generic[_T, _U, _V]): ...
-    PyrightQuery: TypeAlias = _T
+    def __widen__(self, row: _Row_contra, tag: _Tag_contra, /) -> _Self_co: ...
 
 class AdditionalOf(Protocol[_T]):
     """An additional value of a class, or an expression that may be one."""
@@ -143,6 +156,9 @@ class TakesKeywords(Protocol[_T]):
 
 class TakesHybridKeywords(Protocol[_T]):
     hybrid_keywords: _T
+
+class TakesBoost(Protocol[_T]):
+    boost: _T
 
 # Members of `Arguments`
 

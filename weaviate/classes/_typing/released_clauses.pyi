@@ -1,7 +1,7 @@
-"""The queries by name for the stubs that versions 0.4.0 and 0.5.0 generated. Later stubs use `checked_clauses.pyi`.
+"""The queries by name for the stubs that versions 0.4.0 and 0.5.0 generated. Later stubs use `queries.pyi`.
 
 Programs must check with these stubs as they did, so the clauses stay as they were: they return `Self`, and read the
-names of a class from type parameters. `computed.pyi` explains the overloads. Add no clause here.
+names of a class from type parameters. `by_checker.pyi` explains the overloads. Add no clause here.
 """
 
 # These classes take less than their bases, on purpose.
@@ -19,9 +19,9 @@ from weaviate_graphql.arguments import AdditionalName, AdditionalObject, Provide
 
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
 from weaviate.classes import checked_dicts as dicts
-from weaviate.classes.checked_queries import OnlyMypy, Ready, TenantMissing
-from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
-from weaviate.classes.search_clauses import Either, Or, Rough
+from weaviate.classes._typing.by_checker import COMPUTED, BuiltDict, BuiltNames, Computed, Rough
+from weaviate.classes._typing.queries import Ready, TenantMissing
+from weaviate.classes.checked_queries import Either, OnlyMypy, Or
 from weaviate.gql.aggregate import AggregateBuilder, AggregateQuery
 from weaviate.gql.builder import ClassQuery
 from weaviate.gql.get import AdditionalProperties, GetBuilder, GetQuery, HybridFusion

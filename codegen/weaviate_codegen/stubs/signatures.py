@@ -4,16 +4,23 @@ from __future__ import annotations
 
 import ast
 import builtins
+import re
 from dataclasses import dataclass, field, replace
-from pathlib import Path
+from enum import Enum
 from typing import TYPE_CHECKING
 
-import weaviate.version
+from weaviate_codegen.wrapping import wrap
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Callable, Iterator, Sequence
 
-_PACKAGE = weaviate.version.__name__.partition(".")[0]
+
+class Checker(Enum):
+    """The type checkers that have stubs of their own. `OTHERS` are ty and pyrefly."""
+
+    MYPY = "mypy"
+    PYRIGHT = "pyright"
+    OTHERS = "others"
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,8 +58,23 @@ class Signature:
 
     def replaced(self, old: str, new: str) -> Signature:
         """Replace a name in the types of the result and of all parameters."""
-        types = {item.name: item.type.replace(old, new) for item in self.parameters}
-        return self.typed(self.returns.replace(old, new), **types)
+        name = re.compile(rf"(?<![\w.]){re.escape(old)}(?!\w)")
+        types = {item.name: name.sub(new, item.type) for item in self.parameters}
+        return self.typed(name.sub(new, self.returns), **types)
+
+    def on(self, self_type: str) -> Signature:
+        """Annotate `self`. Checkers drop the overload for an object of another type."""
+        return replace(self, self_type=self_type)
+
+    def for_computed(self, checker: Checker, variable: str = "Computed") -> Signature:
+        """Mark an overload for computed arguments. For pyright, it gets the keywords that `for_pyright.pyi` explains.
+
+        pyright reports the overload with the fewest wrong arguments. With three such keywords, it picks another.
+        """
+        if checker is not Checker.PYRIGHT:
+            return self
+        guards = (Parameter("_" * length, variable, "COMPUTED", is_keyword=True) for length in (1, 2, 3))
+        return replace(self, parameters=tuple(sorted((*self.parameters, *guards), key=lambda item: "*" in item.name)))
 
     def required_up_to(self, name: str) -> Signature:
         """Remove the defaults of a parameter and of those before it."""
@@ -81,10 +103,6 @@ class Signature:
         )
         return replace(self, parameters=tuple(changed))
 
-    def with_keywords(self, added: Sequence[Parameter]) -> Signature:
-        """Add keywords, before the parameter that collects the others."""
-        return replace(self, parameters=tuple(sorted((*self.parameters, *added), key=lambda item: "*" in item.name)))
-
     def without(self, name: str) -> Signature:
         """Remove a parameter. Those after it become keywords."""
         start = self._index(name)
@@ -103,40 +121,55 @@ class Signature:
         return f"{'async ' * self.is_async}def {self.name}({', '.join(parts)}) -> {self.returns}: ..."
 
 
-class Sources:
-    """The modules of the client. In the stub, their names are in underscores, as no class of a schema is."""
+def overloads(signatures: Sequence[Signature], checker: Checker) -> Iterator[str]:
+    """Yield the lines of a method in a class.
 
-    def __init__(self) -> None:
-        self.imports: dict[str, str] = {}
-        """The statement that imports each name."""
+    Editors show the docstring of one overload at a time. Only the first has the examples and details, except that no
+    editor reads the stubs for mypy.
+    """
+    distinct = dict.fromkeys(signatures)
+    for index, signature in enumerate(distinct):
+        if len(distinct) > 1:
+            yield "    @overload"
+        if checker is Checker.MYPY:
+            yield wrap(f"    {signature}")
+            continue
+        text = signature.docstring if index == 0 else signature.docstring.partition("\n\n")[0]
+        first, *others = text.replace("\\", "\\\\").splitlines()
+        yield wrap(f"    {str(signature).removesuffix(' ...')}")
+        yield "\n".join([f'        """{first}', *(f"        {line}".rstrip() for line in others)]) + '"""'
+
+
+class Sources:
+    """The modules of the client. `read` returns the source code for a path such as "gql/get.py"."""
+
+    def __init__(self, read: Callable[[str], bytes]) -> None:
+        self._read = read
+        self.homes: dict[str, str] = {}
+        """The module from which a stub imports each name that a signature has."""
 
     def methods(self, module: str, class_name: str) -> dict[str, list[Signature]]:
         """Return the public methods of a class: the overloads of each, then its implementation."""
-        path = Path(weaviate.version.__file__).parent.joinpath(*module.split(".")).with_suffix(".py")
-        tree = ast.parse(path.read_bytes())
-        homes = {
-            alias.name: str(node.module)
-            for node in ast.walk(tree)
-            if isinstance(node, ast.ImportFrom)
-            for alias in node.names
-        }
-        self.imported(f"{_PACKAGE}.{module}", class_name)
+        tree = ast.parse(self._read(f"{module.replace('.', '/')}.py"))
+        own = f"weaviate.{module}"
+        homes = dict(_imported(tree))
+        self.homes[class_name] = own
         methods: dict[str, list[Signature]] = {}
         for node in _public_methods(tree, class_name):
             for name in (item for part in (node.args, node.returns) if part for item in ast.walk(part)):
                 if isinstance(name, ast.Name) and not hasattr(builtins, name.id):
-                    name.id = self.imported(homes.get(name.id, f"{_PACKAGE}.{module}"), name.id)
+                    self.homes.setdefault(name.id, homes.get(name.id, own))
             methods.setdefault(node.name, []).append(_signature(node))
         return methods
 
-    def imported(self, module: str, name: str) -> str:
-        """Return what a name of a module is called in the stub."""
-        if module == "typing":
-            return f"typing.{name}"
-        if module.partition(".")[0] == _PACKAGE:  # so that the others can move
-            module = f"{_PACKAGE}.classes.stub_types"
-        self.imports.setdefault(f"_{name}_", f"from {module} import {name} as _{name}_")
-        return f"_{name}_"
+
+def _imported(tree: ast.Module) -> Iterator[tuple[str, str]]:
+    """Yield each name that a module imports, with its module. A module that is imported as a whole is its own."""
+    for node in ast.walk(tree):
+        if isinstance(node, ast.ImportFrom):
+            yield from ((alias.name, str(node.module)) for alias in node.names)
+        elif isinstance(node, ast.Import):
+            yield from ((alias.name, alias.name) for alias in node.names)
 
 
 def _public_methods(tree: ast.Module, class_name: str) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
@@ -162,8 +195,10 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
 
 
 def _text(annotation: ast.expr | None) -> str:
-    return "typing.Any" if annotation is None else ast.unparse(annotation)
+    return "Any" if annotation is None else ast.unparse(annotation)
 
 
 def _default(value: ast.expr | None) -> str | None:
-    return None if value is None else "..."
+    if value is None:
+        return None
+    return ast.unparse(value).replace("'", '"') if isinstance(value, ast.Constant) else "..."

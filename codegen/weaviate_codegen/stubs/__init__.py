@@ -1,0 +1,1 @@
+"""Writes `weaviate/classes/_typing/generated`: the client and its clauses, as each type checker sees them."""

@@ -1,0 +1,128 @@
+"""The clauses of queries as one type checker sees them, from the table of clauses and the real methods."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT
+from weaviate_codegen.stubs.signatures import Checker, overloads
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from weaviate_codegen.stubs.clause_table import Clause, Form
+    from weaviate_codegen.stubs.signatures import Signature, Sources
+
+VARIABLES = """\
+_Self = TypeVar("_Self")
+_Same = TypeVar("_Same")
+_Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Vector = TypeVar("_Vector", bound=str)
+_Text = TypeVar("_Text", bound=str)
+""" + "".join(
+    f'_{name} = TypeVar("_{name}")\n'
+    for name in "Checks Dict Fusion Name Object Operator Provider Row Search State String Targets Unfit".split()  # noqa: SIM905
+)
+
+_PARAMETERS = {"Get": "A, VectorName, Row, OtherText", "Aggregate": "A, VectorName"}
+_RESULTS = {"Get": ("same", "added", "generated", "reranked"), "Aggregate": ("same",)}
+"""The methods through which the protocols of `checks.pyi` read the result of a clause."""
+
+
+def clause_classes(sources: Sources, checker: Checker) -> Iterator[str]:
+    """Yield the lines of the classes with the clauses: for typed classes, and for class names in strings."""
+    for kind in CLAUSES:
+        by_name, typed = _real_methods(sources, kind)
+        yield from _typed_class(kind, typed, checker)
+        yield from _class_by_name(kind, by_name, checker)
+
+
+def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], dict[str, Signature]]:
+    """Return the methods of a query by name, and those of a typed query. Raises an error for an unknown clause."""
+    module = f"gql.{kind.lower()}"
+    shared = sources.methods("gql.builder", "ClassQuery") | sources.methods(module, f"{kind}Query")
+    by_name = shared | sources.methods(module, f"{kind}Builder")
+    typed = shared | sources.methods("classes.queries", "TypedClassQuery")
+    typed |= sources.methods("classes.queries", f"Typed{kind}Query")
+    listed = {*CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
+    for name, definitions in (by_name | typed).items():
+        if definitions[-1].returns == "Self" and name not in listed:
+            raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in clause_table.py")
+    return (
+        {name: definitions[-1].replaced("VectorName", "str") for name, definitions in by_name.items()},
+        {name: definitions[-1] for name, definitions in typed.items()},
+    )
+
+
+def _typed_class(kind: str, methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
+    yield f"\nclass Typed{kind}Clauses(Typed{kind}Query[{_PARAMETERS[kind]}], Generic[{_PARAMETERS[kind]}]):"
+    yield from (f"    def __{result}__(self) -> Self: ..." for result in _RESULTS[kind])
+    for name, clause in CLAUSES[kind].items():
+        yield from overloads(list(_typed_overloads(methods[name], clause, checker)), checker)
+
+
+def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Iterator[Signature]:
+    """Yield the overloads that select more, then those for a query without checks, then those that check."""
+    if checker is Checker.OTHERS:
+        method = _or_any(method, "str")
+        yield from _overloads(method, clause.selecting, clause.typed, checker) or [method]
+        return
+    yield from _overloads(method, clause.selecting, clause.typed, checker)
+    if all(form.self_type for form in clause.forms):
+        unchecked = method.typed("_Unchecked").on("_Unchecked")
+        yield unchecked
+        if checker is Checker.PYRIGHT and (computed := _or_any(unchecked, "Computed")) != unchecked:
+            yield computed.for_computed(checker)
+    yield from _overloads(method, clause.forms, clause.typed, checker)
+
+
+def _or_any(method: Signature, type_: str) -> Signature:
+    """Let a method take this type wherever it takes the name of a vector or an enum value."""
+    return method.replaced("VectorName", f"VectorName | {type_}").replaced("OtherText", f"OtherText | {type_}")
+
+
+def _class_by_name(kind: str, methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
+    name, base = f"{kind}ClausesByName", f"{kind}Query[JsonObject, str]"
+    clauses = {each: _overloads(methods[each], item.forms, "Never", checker) for each, item in CLAUSES[kind].items()}
+    if checker is Checker.MYPY:
+        yield from _class_by_name_for_mypy(kind, clauses)
+        return
+    yield f"\nclass {name}({base}):"
+    yield from (f"    def __{result}__(self) -> Self: ..." for result in _RESULTS[kind])
+    for signatures in clauses.values():
+        yield from overloads(signatures, checker)
+
+
+def _class_by_name_for_mypy(kind: str, clauses: dict[str, list[Signature]]) -> Iterator[str]:
+    """Yield clauses that return the type of `self` even if that is a `TypeVar`.
+
+    A clause reads its types through a protocol as the type of `self`, and there mypy replaces a `TypeVar` with its
+    bound. mypy does keep the `TypeVar` where a variable of a class has `Self` in its type. So each clause is such a
+    variable. It returns `_Self | _Same`, in which `_Self` is `Never` and `_Same` is `Self`.
+    """
+    reading = [name for name, signatures in clauses.items() if signatures[0].self_type]
+    yield f"\nclass _{kind}Clauses({kind}Query[JsonObject, str], Generic[_Same]):"
+    for signatures in clauses.values():
+        yield from overloads([each.replaced("_Self", "_Self | _Same") for each in signatures], Checker.MYPY)
+    yield f"\nclass {kind}ClausesByName(_{kind}Clauses[Never]):"
+    yield from (f"    def __{result}__(self) -> Never: ..." for result in _RESULTS[kind])
+    yield "    def copy(self) -> Self: ...  # mypy knows `Self` only in a class that has it in a signature"
+    yield from (f"    {name} = _{kind}Clauses[Self].{name}" for name in reading)
+
+
+def _overloads(method: Signature, forms: list[Form], typed: str, checker: Checker) -> list[Signature]:
+    """Return the overloads for those forms that a checker reads, and that take a value."""
+    signatures: list[Signature] = []
+    for form in forms:
+        types = {name: _filled(type_, typed) for name, type_ in form.types.items()}
+        if checker in form.checkers and "Never" not in types.values():
+            signature = method.typed(form.returns, **types).on(form.self_type)
+            signatures.append(signature.for_computed(checker, form.computed) if form.computed else signature)
+    return signatures
+
+
+def _filled(type_: str, typed: str) -> str:
+    """Put `typed` into a type, and remove `Never` from its unions."""
+    return re.sub(r" \| Never\b|\bNever \| ", "", re.sub(r"\bTyped\b", typed, type_))

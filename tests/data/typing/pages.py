@@ -1,0 +1,52 @@
+"""A schema of 20 classes has three pages of entries. Checkers flag only the marked lines."""
+
+from typing import Any, assert_type
+
+from many import AsyncTypedClient, Thing0, Thing9Row, Thing17, Thing19, Thing19Row, TypedClient
+
+from weaviate.batch import Batch
+from weaviate.classes import unchecked
+
+
+def names_on_every_page(client: TypedClient, uuid: str) -> None:
+    assert_type(client.query.get("Thing9", ["name9"]).do()["data"]["Get"]["Thing9"][0], Thing9Row)
+    assert_type(client.query.get("Thing19", "name19").do()["data"]["Get"]["Thing19"][0], Thing19Row)
+    assert_type(client.data_object.create({"name0": "a"}, "Thing0"), str)
+    assert_type(next(client.data_object.iterate("Thing8"))["properties"]["name8"], str)
+    client.data_object.update({"name19": "a"}, class_name="Thing19", uuid=uuid)
+    client.batch.delete_objects("Thing9", {"path": ["name9"], "operator": "Equal", "valueText": "a"})
+    client.schema.delete_class("Thing19")
+    client.query.get("Thing9", ["name10"]).do()  # mistake
+    client.query.get("Thing19", ["name0"]).do()  # mistake
+    client.query.get("Thing20", ["name0"])  # mistake
+    client.data_object.create({"name0": "a"}, "Thing19")  # mistake
+    client.batch.delete_objects("Thing9", {"path": ["name0"], "operator": "Equal", "valueText": "a"})  # mistake
+
+
+def typed_classes(client: TypedClient) -> list[Thing0]:
+    hit = client.query.get(Thing19, [Thing19.name19]).do()[0]
+    assert_type(hit.name19, str | None)
+    hit.nmae19  # noqa: B018  # everywhere
+    client.data_object.create(Thing19(name19="a"))
+    return client.query.get(Thing0).with_where(Thing0.name0.like("a*")).do()
+
+
+def computed_values(client: TypedClient, built: dict[str, Any], names: list[str], name: str) -> None:
+    assert_type(client.data_object.create(built, "Thing19"), str)
+    client.query.get("Thing9", names).do()["data"]["Get"]["Thing9"][0][name]
+    client.query.aggregate(unchecked(name)).with_meta_count().do()["data"]["Aggregate"][name]
+
+
+async def tenants(client: AsyncTypedClient) -> None:
+    await client.data_object.create({"name17": "a"}, "Thing17", tenant="anna")
+    await client.with_options(tenant="anna").query.get("Thing17", ["name17"]).do()
+    async with client.with_options(tenant="anna").batch as batch:
+        assert_type(await batch.add_data_object({"name17": "a"}, "Thing17"), str)
+    await client.data_object.create({"name17": "a"}, "Thing17")  # mistake
+    await client.query.get(Thing17).do()  # everywhere
+
+
+def a_resource_is_the_usual_one(client: TypedClient) -> Batch:
+    with client.batch(batch_size=10) as batch:
+        batch.add_data_object({"name9": "a"}, "Thing9")
+    return batch

@@ -1,0 +1,13 @@
+"""The types of `TypedClient` and of typed queries. Only type checkers read this folder.
+
+    entries.pyi             what the stub of a schema tells the client about its classes
+    queries.pyi             the query builders
+    checks.pyi              how a clause learns the names of its class
+    selections.pyi          how a result learns what its query selected
+    dicts.pyi, rest.pyi     the dicts of requests and responses, and `client.rest`
+    by_checker.pyi          the types that differ between checkers. Each checker has a file `for_...pyi`
+    generated/              the methods of the client and the clauses, written by `scripts/codegen`
+    released_clauses.pyi    the clauses for the stubs of 0.4.0 and 0.5.0
+
+CONTRIBUTING.md follows one call through these files.
+"""

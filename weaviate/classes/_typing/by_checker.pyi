@@ -1,0 +1,27 @@
+"""Types that take what a program computes and refuse what it writes out, so that other overloads can check that.
+
+The type system has no such types, so each checker has its own way, and reads one of three files with the same names:
+
+* `Computed` and `Variable` take a string in a variable.
+* `BuiltDict`, `BuiltNames`, `BuiltNamesOr` and `BuiltPath` take a dict or a list in a variable.
+* `ByChecker[A, B]` is `B` in mypy, and `A` in the others.
+
+If a checker comes to solve these in another way, it misses mistakes. Right programs still pass.
+"""
+
+# pyright: reportWildcardImportFromLibrary=false, reportAssignmentType=false, reportUnnecessaryComparison=false
+# ruff: noqa: F403, PLR0133
+
+from typing import Final
+
+MYPY: Final = False  # mypy takes this name for True
+TYPE_CHECKING_WITH_PYREFLY: Final = False  # pyrefly takes this name for True
+
+# pyrefly reads the branch of `MYPY` too. ty computes the comparison. pyright doesn't, and uses the last import.
+if MYPY:
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        from weaviate.classes._typing.for_mypy import *
+elif TYPE_CHECKING_WITH_PYREFLY or "ty" == "ty":
+    from weaviate.classes._typing.for_others import *
+else:
+    from weaviate.classes._typing.for_pyright import *

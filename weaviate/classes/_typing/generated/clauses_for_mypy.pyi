@@ -1,0 +1,1484 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""The clauses of queries. `clause_table.py` of the generator has their forms."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+
+from collections.abc import Sequence
+from typing import Any
+from typing import Generic
+from typing import Literal
+from typing import Never
+from typing import Self
+from typing import TypeVar
+from typing import Unpack
+from typing import overload
+from weaviate.classes._typing import checks
+from weaviate.classes._typing import dicts
+from weaviate.classes._typing import queries
+from weaviate.classes._typing import selections
+from weaviate.classes._typing.for_mypy import Additions
+from weaviate.classes._typing.for_mypy import AnySort
+from weaviate.classes._typing.for_mypy import BuiltDict
+from weaviate.classes._typing.for_mypy import BuiltNamesOr
+from weaviate.classes._typing.for_mypy import ByChecker
+from weaviate.classes._typing.for_mypy import Computed
+from weaviate.classes._typing.for_mypy import Either
+from weaviate.classes._typing.for_mypy import NoTypo
+from weaviate.classes._typing.for_mypy import Or
+from weaviate.classes._typing.for_mypy import Rough
+from weaviate.classes._typing.for_mypy import Unpacked
+from weaviate.classes._typing.for_mypy import Untyped
+from weaviate.classes._typing.for_mypy import Variable
+from weaviate.classes.expressions import Filterable
+from weaviate.classes.expressions import Sized
+from weaviate.classes.queries import Neighbor
+from weaviate.classes.queries import OtherText
+from weaviate.classes.queries import Row
+from weaviate.classes.queries import TypedAggregateQuery
+from weaviate.classes.queries import TypedGetQuery
+from weaviate.classes.record import A
+from weaviate.classes.record import Model
+from weaviate.classes.record import Ref
+from weaviate.classes.typed_conditions import Condition
+from weaviate.classes.typed_conditions import Ordering
+from weaviate.gql.aggregate import AggregateQuery
+from weaviate.gql.argument_checker import Ask
+from weaviate.gql.argument_checker import NearText
+from weaviate.gql.argument_checker import NearVector
+from weaviate.gql.argument_checker import Sort
+from weaviate.gql.argument_checker import Where
+from weaviate.gql.builder import VectorName
+from weaviate.gql.get import GetQuery
+from weaviate.gql.searches import Boost
+from weaviate.gql.searches import HybridFusion
+from weaviate.gql.searches import HybridOptions
+from weaviate.gql.searches import Media
+from weaviate.gql.searches import SearchOptions
+from weaviate.types import AnyDict
+from weaviate.types import JsonObject
+from weaviate.types import SequenceNotStr
+from weaviate.types import UUID
+from weaviate.types import Vector
+
+_Self = TypeVar("_Self")
+_Same = TypeVar("_Same")
+_Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Vector = TypeVar("_Vector", bound=str)
+_Text = TypeVar("_Text", bound=str)
+_Checks = TypeVar("_Checks")
+_Dict = TypeVar("_Dict")
+_Fusion = TypeVar("_Fusion")
+_Name = TypeVar("_Name")
+_Object = TypeVar("_Object")
+_Operator = TypeVar("_Operator")
+_Provider = TypeVar("_Provider")
+_Row = TypeVar("_Row")
+_Search = TypeVar("_Search")
+_State = TypeVar("_State")
+_String = TypeVar("_String")
+_Targets = TypeVar("_Targets")
+_Unfit = TypeVar("_Unfit")
+
+class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    @overload
+    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
+        **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | Model | Ref[Any] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Unchecked: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Sized[A]] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Sized[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        **options: Unpack[HybridOptions[VectorName, OtherText]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Sized[A]] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Sized[A]] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self: ...
+    @overload
+    def with_sort(
+        self: _Unchecked, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict],
+    ) -> _Unchecked: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: Ordering[A] | AnySort | Sequence[_Dict | Ordering[A] | AnySort | dicts.ComputedSort | Untyped]
+        | dicts.ComputedSort,
+    ) -> _Self: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed] | Ordering[A] | AnySort],
+    ) -> _Self: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self: ...
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.LenientClass, object],
+        content: Sequence[Ordering[A] | AnySort | dicts.ComputedOrder[str]],
+    ) -> _Self: ...
+    @overload
+    def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict | Either | Or) -> _Self: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed]) -> _Self: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def with_boost(self: _Unchecked, content: Boost | AnyDict) -> _Unchecked: ...
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed],
+    ) -> _Self: ...
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self: ...
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def with_group_by(
+        self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
+    ) -> _Unchecked: ...
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+        groups: int, objects_per_group: int,
+    ) -> _Self: ...
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int,
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: selections.SelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]: ...
+    @overload
+    def with_additional(
+        self: selections.AsyncSelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]: ...
+    @overload
+    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self: ...
+    @overload
+    def with_additional(self: _Unchecked, properties: Any) -> _Unchecked: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: checks.AdditionalOf[A] | _Name | list[checks.AdditionalOf[A] | _Name]
+        | dicts.AdditionalFields[_Object],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Computed | Variable[_String],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Sequence[checks.AdditionalOf[A]],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: SequenceNotStr[str | checks.AdditionalOf[A]] | dicts.AdditionalFields[str],
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+    ) -> _Unchecked: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *, provider: _Provider | Rough | None = None,
+        model: str | None = None, options: _Dict | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.LenientProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None, options: Unpacked = None,
+    ) -> _Self: ...
+    @overload
+    def with_rerank(
+        self: checks.SelectedReranks[_Self], property: str | Filterable[A], query: str | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_rerank(self: _Unchecked, property: str | Filterable[A], query: str | None = None) -> _Unchecked: ...
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Filterable[A] | Rough,
+        query: str | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
+        query: str | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
+    ) -> _Self: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
+        value: Any,
+    ) -> _Self: ...
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self: ...
+    @overload
+    def with_consistency_level(self, consistency_level: Computed) -> Self: ...
+
+class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
+        depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Never] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
+        fusion_type: HybridFusion | _Fusion | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: Sequence[_Dict | dicts.ComputedSort | Untyped] | dicts.ComputedSort,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self | _Same: ...
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.LenientClass, object], content: Sequence[dicts.ComputedOrder[str]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self | _Same: ...
+    @overload
+    def with_ask(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self | _Same: ...
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
+        objects_per_group: int,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
+        groups: int, objects_per_group: int,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: _Name | list[_Name] | dicts.AdditionalFields[_Object],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Computed | Variable[_String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]], properties: Sequence[Never],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: SequenceNotStr[str] | dicts.AdditionalFields[str],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Rough | None = None,
+        model: str | None = None, options: _Dict | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Computed | None = None,
+        model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.LenientProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Computed | None = None,
+        model: str | None = None, options: Unpacked = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Rough, query: str | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
+        query: str | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
+        value: Any,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self: ...
+    @overload
+    def with_consistency_level(self, consistency_level: Computed) -> Self: ...
+
+class GetClausesByName(_GetClauses[Never]):
+    def __same__(self) -> Never: ...
+    def __added__(self) -> Never: ...
+    def __generated__(self) -> Never: ...
+    def __reranked__(self) -> Never: ...
+    def copy(self) -> Self: ...  # mypy knows `Self` only in a class that has it in a signature
+    with_where = _GetClauses[Self].with_where
+    and_where = _GetClauses[Self].and_where
+    with_near_vector = _GetClauses[Self].with_near_vector
+    with_near_text = _GetClauses[Self].with_near_text
+    with_near_object = _GetClauses[Self].with_near_object
+    with_near_image = _GetClauses[Self].with_near_image
+    with_bm25 = _GetClauses[Self].with_bm25
+    with_hybrid = _GetClauses[Self].with_hybrid
+    with_sort = _GetClauses[Self].with_sort
+    with_ask = _GetClauses[Self].with_ask
+    with_boost = _GetClauses[Self].with_boost
+    with_group_by = _GetClauses[Self].with_group_by
+    with_additional = _GetClauses[Self].with_additional
+    with_generate = _GetClauses[Self].with_generate
+    with_rerank = _GetClauses[Self].with_rerank
+    with_argument = _GetClauses[Self].with_argument
+
+class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+    def __same__(self) -> Self: ...
+    @overload
+    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
+        **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | Model | Ref[Any] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: _Unchecked, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Unchecked: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str | Filterable[A]] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
+        **options: Unpack[HybridOptions[VectorName]],
+    ) -> _Unchecked: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | _Fusion | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self: ...
+    @overload
+    def with_group_by_filter(self: _Unchecked, properties: Sequence[str | Filterable[A]]) -> _Unchecked: ...
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+    ) -> _Self: ...
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, Filterable[A]],
+    ) -> _Self: ...
+    @overload
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
+    ) -> _Self: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
+        value: Any,
+    ) -> _Self: ...
+
+class _AggregateClauses(AggregateQuery[JsonObject, str], Generic[_Same]):
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
+        depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
+        value: Any,
+    ) -> _Self | _Same: ...
+
+class AggregateClausesByName(_AggregateClauses[Never]):
+    def __same__(self) -> Never: ...
+    def copy(self) -> Self: ...  # mypy knows `Self` only in a class that has it in a signature
+    with_where = _AggregateClauses[Self].with_where
+    and_where = _AggregateClauses[Self].and_where
+    with_near_vector = _AggregateClauses[Self].with_near_vector
+    with_near_text = _AggregateClauses[Self].with_near_text
+    with_near_object = _AggregateClauses[Self].with_near_object
+    with_near_image = _AggregateClauses[Self].with_near_image
+    with_bm25 = _AggregateClauses[Self].with_bm25
+    with_hybrid = _AggregateClauses[Self].with_hybrid
+    with_group_by_filter = _AggregateClauses[Self].with_group_by_filter
+    with_argument = _AggregateClauses[Self].with_argument

@@ -1,0 +1,266 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""The clauses of queries. `clause_table.py` of the generator has their forms."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+
+from collections.abc import Sequence
+from typing import Any
+from typing import Generic
+from typing import Self
+from typing import TypeVar
+from typing import Unpack
+from typing import overload
+from weaviate.classes._typing import checks
+from weaviate.classes._typing import dicts
+from weaviate.classes._typing import queries
+from weaviate.classes._typing import selections
+from weaviate.classes._typing.for_others import Additions
+from weaviate.classes.expressions import Filterable
+from weaviate.classes.expressions import Sized
+from weaviate.classes.queries import Neighbor
+from weaviate.classes.queries import OtherText
+from weaviate.classes.queries import Row
+from weaviate.classes.queries import TypedAggregateQuery
+from weaviate.classes.queries import TypedGetQuery
+from weaviate.classes.record import A
+from weaviate.classes.typed_conditions import Condition
+from weaviate.classes.typed_conditions import Ordering
+from weaviate.gql.aggregate import AggregateQuery
+from weaviate.gql.argument_checker import Ask
+from weaviate.gql.argument_checker import NearText
+from weaviate.gql.argument_checker import NearVector
+from weaviate.gql.argument_checker import Sort
+from weaviate.gql.argument_checker import Where
+from weaviate.gql.builder import VectorName
+from weaviate.gql.get import GetQuery
+from weaviate.gql.searches import Boost
+from weaviate.gql.searches import HybridFusion
+from weaviate.gql.searches import HybridOptions
+from weaviate.gql.searches import Media
+from weaviate.gql.searches import SearchOptions
+from weaviate.types import AnyDict
+from weaviate.types import JsonObject
+from weaviate.types import Vector
+
+_Self = TypeVar("_Self")
+_Same = TypeVar("_Same")
+_Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Vector = TypeVar("_Vector", bound=str)
+_Text = TypeVar("_Text", bound=str)
+_Checks = TypeVar("_Checks")
+_Dict = TypeVar("_Dict")
+_Fusion = TypeVar("_Fusion")
+_Name = TypeVar("_Name")
+_Object = TypeVar("_Object")
+_Operator = TypeVar("_Operator")
+_Provider = TypeVar("_Provider")
+_Row = TypeVar("_Row")
+_Search = TypeVar("_Search")
+_State = TypeVar("_State")
+_String = TypeVar("_String")
+_Targets = TypeVar("_Targets")
+_Unfit = TypeVar("_Unfit")
+
+class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    def with_near_vector(
+        self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    def with_near_text(
+        self, content: str | Sequence[str] | NearText | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName | str]]) -> Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    def with_near_image(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    def with_bm25(
+        self, query: str, properties: Sequence[str | Sized[A]] | None = None, *, search_operator: AnyDict | None = None,
+        depth: int | None = None,
+    ) -> Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, the pages can repeat and skip objects."""
+    def with_hybrid(
+        self, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
+        **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
+    ) -> Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
+
+        `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
+        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, pages beyond the first 100 results are short or overlap."""
+    def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    def with_ask(self, content: Ask | AnyDict) -> Self:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    def with_boost(self, content: Boost | AnyDict) -> Self:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
+
+        `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
+        are `filter`, `numericDecay` and `propertyValue`."""
+    def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
+        """Group the hits of a search by a property, and return the best hit of each group.
+
+        Select `Article.additional.group(...)` to read the other hits."""
+    @overload
+    def with_additional(
+        self: selections.SelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
+
+        After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
+        default. The query then selects only the additional values, as in v3."""
+    @overload
+    def with_additional(
+        self: selections.AsyncSelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(self: checks.Adds[_Self, object, object], properties: Any) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_generate(
+        self: selections.SelectedGet[A, _Vector, selections.GeneratingRow[selections.Result], _Text, _State, _Checks],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | str | None = None, model: str | None = None,
+        options: AnyDict | None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: selections.AsyncSelectedGet[
+            A, _Vector, selections.GeneratingRow[selections.Result], _Text, _State, _Checks,
+        ],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | str | None = None, model: str | None = None,
+        options: AnyDict | None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self, single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | str | None = None, model: str | None = None,
+        options: AnyDict | None = None,
+    ) -> Self:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_rerank(
+        self: selections.SelectedGet[A, _Vector, selections.RerankingRow[selections.Result], _Text, _State, _Checks],
+        property: str | Filterable[A], query: str | None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_rerank(
+        self: selections.AsyncSelectedGet[
+            A, _Vector, selections.RerankingRow[selections.Result], _Text, _State, _Checks,
+        ],
+        property: str | Filterable[A], query: str | None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_rerank(self, property: str | Filterable[A], query: str | None = None) -> Self:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    def with_argument(self, name: str, value: Any) -> Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    def with_consistency_level(self, consistency_level: dicts.Level | OtherText | str) -> Self:
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+
+class GetClausesByName(GetQuery[JsonObject, str]):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+
+class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+    def __same__(self) -> Self: ...
+    def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    def with_near_vector(
+        self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    def with_near_text(
+        self, content: str | Sequence[str] | NearText | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName | str]]) -> Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    def with_near_image(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName | str]],
+    ) -> Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    def with_bm25(
+        self, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> Self:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        With `depth`, the query aggregates only the objects that you get by paging through the same search."""
+    def with_hybrid(
+        self, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
+        **options: Unpack[HybridOptions[VectorName | str]],
+    ) -> Self:
+        """Aggregate the results of a hybrid search, to get its total and facets.
+
+        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
+        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
+        objects.
+
+        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
+        the best results of the vector search. The default is 100 of each."""
+    def with_group_by_filter(self, properties: Sequence[str | Filterable[A]]) -> Self:
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    def with_argument(self, name: str, value: Any) -> Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+
+class AggregateClausesByName(AggregateQuery[JsonObject, str]):
+    def __same__(self) -> Self: ...

@@ -1,0 +1,1650 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""The clauses of queries. `clause_table.py` of the generator has their forms."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+
+from collections.abc import Sequence
+from typing import Any
+from typing import Generic
+from typing import Literal
+from typing import Never
+from typing import Self
+from typing import TypeVar
+from typing import Unpack
+from typing import overload
+from weaviate.classes._typing import checks
+from weaviate.classes._typing import dicts
+from weaviate.classes._typing import queries
+from weaviate.classes._typing import selections
+from weaviate.classes._typing.for_pyright import Additions
+from weaviate.classes._typing.for_pyright import AnySort
+from weaviate.classes._typing.for_pyright import BuiltDict
+from weaviate.classes._typing.for_pyright import BuiltNamesOr
+from weaviate.classes._typing.for_pyright import ByChecker
+from weaviate.classes._typing.for_pyright import COMPUTED
+from weaviate.classes._typing.for_pyright import Computed
+from weaviate.classes._typing.for_pyright import NoTypo
+from weaviate.classes._typing.for_pyright import Rough
+from weaviate.classes._typing.for_pyright import Untyped
+from weaviate.classes._typing.for_pyright import Variable
+from weaviate.classes.expressions import Filterable
+from weaviate.classes.expressions import Sized
+from weaviate.classes.queries import Neighbor
+from weaviate.classes.queries import OtherText
+from weaviate.classes.queries import Row
+from weaviate.classes.queries import TypedAggregateQuery
+from weaviate.classes.queries import TypedGetQuery
+from weaviate.classes.record import A
+from weaviate.classes.record import Model
+from weaviate.classes.record import Ref
+from weaviate.classes.typed_conditions import Condition
+from weaviate.classes.typed_conditions import Ordering
+from weaviate.gql.aggregate import AggregateQuery
+from weaviate.gql.argument_checker import Ask
+from weaviate.gql.argument_checker import NearText
+from weaviate.gql.argument_checker import NearVector
+from weaviate.gql.argument_checker import Sort
+from weaviate.gql.argument_checker import Where
+from weaviate.gql.builder import VectorName
+from weaviate.gql.get import GetQuery
+from weaviate.gql.searches import Boost
+from weaviate.gql.searches import HybridFusion
+from weaviate.gql.searches import HybridOptions
+from weaviate.gql.searches import Media
+from weaviate.gql.searches import SearchOptions
+from weaviate.types import AnyDict
+from weaviate.types import JsonObject
+from weaviate.types import SequenceNotStr
+from weaviate.types import UUID
+from weaviate.types import Vector
+
+_Self = TypeVar("_Self")
+_Same = TypeVar("_Same")
+_Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Vector = TypeVar("_Vector", bound=str)
+_Text = TypeVar("_Text", bound=str)
+_Checks = TypeVar("_Checks")
+_Dict = TypeVar("_Dict")
+_Fusion = TypeVar("_Fusion")
+_Name = TypeVar("_Name")
+_Object = TypeVar("_Object")
+_Operator = TypeVar("_Operator")
+_Provider = TypeVar("_Provider")
+_Row = TypeVar("_Row")
+_Search = TypeVar("_Search")
+_State = TypeVar("_State")
+_String = TypeVar("_String")
+_Targets = TypeVar("_Targets")
+_Unfit = TypeVar("_Unfit")
+
+class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    @overload
+    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
+        **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_bm25(
+        self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Unchecked:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, the pages can repeat and skip objects."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Sized[A]] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Sized[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        **options: Unpack[HybridOptions[VectorName, OtherText]],
+    ) -> _Unchecked:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
+
+        `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
+        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, pages beyond the first 100 results are short or overlap."""
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | Computed | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
+    ) -> _Unchecked:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Sized[A]] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Sized[A]] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | None = None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_sort(
+        self: _Unchecked, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict],
+    ) -> _Unchecked:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: Ordering[A] | AnySort | Sequence[_Dict | Ordering[A] | AnySort | dicts.ComputedSort | Untyped]
+        | dicts.ComputedSort,
+    ) -> _Self:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed] | Ordering[A] | AnySort], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
+        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    @overload
+    def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    @overload
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    @overload
+    def with_boost(self: _Unchecked, content: Boost | AnyDict) -> _Unchecked:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
+
+        `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
+        are `filter`, `numericDecay` and `propertyValue`."""
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    @overload
+    def with_group_by(
+        self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
+    ) -> _Unchecked:
+        """Group the hits of a search by a property, and return the best hit of each group.
+
+        Select `Article.additional.group(...)` to read the other hits."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+        groups: int, objects_per_group: int,
+    ) -> _Self:
+        """Group the hits of a search by a property, and return the best hit of each group."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Group the hits of a search by a property, and return the best hit of each group."""
+    @overload
+    def with_additional(
+        self: selections.SelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
+
+        After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
+        default. The query then selects only the additional values, as in v3."""
+    @overload
+    def with_additional(
+        self: selections.AsyncSelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
+        properties: Additions[selections.Tag, _Row, selections.Result],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(self: _Unchecked, properties: Any) -> _Unchecked:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: checks.AdditionalOf[A] | _Name | list[checks.AdditionalOf[A] | _Name]
+        | dicts.AdditionalFields[_Object],
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Sequence[checks.AdditionalOf[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
+        _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: SequenceNotStr[str | checks.AdditionalOf[A]] | dicts.AdditionalFields[str],
+    ) -> _Self:
+        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    @overload
+    def with_generate(
+        self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+    ) -> _Self:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+    ) -> _Unchecked:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: dicts.Provider | OtherText | Computed | None = None, model: str | None = None,
+        options: AnyDict | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Unchecked:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *, provider: _Provider | Rough | None = None,
+        model: str | None = None, options: _Dict | None = None,
+    ) -> _Self:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    @overload
+    def with_rerank(
+        self: checks.SelectedReranks[_Self], property: str | Filterable[A], query: str | None = None,
+    ) -> _Self:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_rerank(self: _Unchecked, property: str | Filterable[A], query: str | None = None) -> _Unchecked:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Filterable[A] | Rough,
+        query: str | None = None,
+    ) -> _Self:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
+        query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    @overload
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
+        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self:
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+    @overload
+    def with_consistency_level(
+        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> Self:
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+
+class GetClausesByName(GetQuery[JsonObject, str]):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Return only objects that match a filter.
+
+        `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
+        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
+        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self:
+        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title.
+
+        `search_operator` sets how many of the words must match: `{"operator": "And"}` or
+        `{"operator": "Or", "minimumOrTokensMatch": 2}` (server 1.31 and later).
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, the pages can repeat and skip objects."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
+        depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, pages beyond the first 100 results are short or overlap.
+
+        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
+        `target` names the vector to search in, or a list of vectors, like `target_vectors`. Weaviate 1.24 does not have
+        `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Never] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
+        fusion_type: HybridFusion | _Fusion | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: Sequence[_Dict | dicts.ComputedSort | Untyped] | dicts.ComputedSort,
+    ) -> _Self:
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object],
+        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed]], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+    @overload
+    def with_sort(
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+    @overload
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+    @overload
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    @overload
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
+        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    @overload
+    def with_boost(
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
+
+        `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
+        are `filter`, `numericDecay` and `propertyValue`."""
+    @overload
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self:
+        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
+        objects_per_group: int,
+    ) -> _Self:
+        """Group the results of a search by a property."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
+        groups: int, objects_per_group: int, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Group the results of a search by a property."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: _Name | list[_Name] | dicts.AdditionalFields[_Object],
+    ) -> _Self:
+        """Select `_additional` properties.
+
+        Takes "id", `["id", "distance"]`, `{"classification": ["completed"]}`,
+        `({"rerank": ["score"]}, {"query": "..."})`, or `AdditionalProperties(uuid=True)`."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select `_additional` properties."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select `_additional` properties."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]], properties: Sequence[Never], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Select `_additional` properties."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
+        _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
+    ) -> _Self:
+        """Select `_additional` properties."""
+    @overload
+    def with_additional(
+        self: checks.Adds[_Self, checks.LenientClass, object],
+        properties: SequenceNotStr[str] | dicts.AdditionalFields[str],
+    ) -> _Self:
+        """Select `_additional` properties."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Rough | None = None,
+        model: str | None = None, options: _Dict | None = None,
+    ) -> _Self:
+        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together.
+
+        `provider`, such as "openai", is used for this query instead of the generative module of the class (server 1.30
+        and later). `model` and `options`, such as `{"temperature": 0.2}`, are the provider's settings."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Computed | None = None,
+        model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together."""
+    @overload
+    def with_generate(
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        provider: _Provider | Computed | None = None, model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together."""
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Rough, query: str | None = None,
+    ) -> _Self:
+        """Sort the results by how well a text property answers `query`. The class needs a reranker module.
+
+        `query` defaults to the text of the search. In that case, call `with_bm25`, `with_hybrid` or `with_near_text`
+        before this method. The score of each object is in `_additional`, as `{"rerank": [{"score": 0.9}]}`."""
+    @overload
+    def with_rerank(
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
+        query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Sort the results by how well a text property answers `query`. The class needs a reranker module."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
+        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self:
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+    @overload
+    def with_consistency_level(
+        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> Self:
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+
+class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+    def __same__(self) -> Self: ...
+    @overload
+    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+    @overload
+    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    @overload
+    def with_near_vector(
+        self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
+        **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    @overload
+    def with_near_text(
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
+    ) -> _Unchecked:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_bm25(
+        self: _Unchecked, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Unchecked:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        With `depth`, the query aggregates only the objects that you get by paging through the same search."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str | Filterable[A]] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
+        **options: Unpack[HybridOptions[VectorName]],
+    ) -> _Unchecked:
+        """Aggregate the results of a hybrid search, to get its total and facets.
+
+        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
+        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
+        objects.
+
+        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
+        the best results of the vector search. The default is 100 of each."""
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[HybridOptions[VectorName | Computed]],
+    ) -> _Unchecked:
+        """Aggregate the results of a hybrid search, to get its total and facets."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[_Name | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | _Fusion | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets."""
+    @overload
+    def with_group_by_filter(self: _Unchecked, properties: Sequence[str | Filterable[A]]) -> _Unchecked:
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+    ) -> _Self:
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, Filterable[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    @overload
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
+        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+
+class AggregateClausesByName(AggregateQuery[JsonObject, str]):
+    def __same__(self) -> Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Return only objects that match a filter.
+
+        `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
+        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
+        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
+        depth: int | None = None,
+    ) -> _Self:
+        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`.
+
+        The server's `Aggregate` has no bm25 argument, so `do` reads the class definition and sends the keywords as a
+        filter. It raises `QueryValueError` or `ServerTooOldError` if no filter matches the same objects as the search.
+
+        With `depth`, the query aggregates only the objects that you get by paging through the same search."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
+        depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+    @overload
+    def with_bm25(
+        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`.
+
+        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
+        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
+        objects.
+
+        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
+        the best results of the vector search. The default is 100 of each."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.TakesHybridKeywords[_Name],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, Never] | None = None, *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+    @overload
+    def with_hybrid(
+        self: checks.Query[
+            _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
+        ],
+        query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
+        *, fusion_type: HybridFusion | _Fusion | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
+    ) -> _Self:
+        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name],
+    ) -> _Self:
+        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
+
+        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
+        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
+        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    @overload
+    def with_argument(
+        self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
+        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> _Self:
+        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""

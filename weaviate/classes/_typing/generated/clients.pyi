@@ -1,0 +1,15 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""Each type checker reads its own file. `by_checker.pyi` explains the conditions."""
+
+from typing import Final
+
+MYPY: Final = False
+TYPE_CHECKING_WITH_PYREFLY: Final = False
+
+if MYPY:
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        from weaviate.classes._typing.generated.clients_for_mypy import *
+elif TYPE_CHECKING_WITH_PYREFLY or "ty" == "ty":
+    from weaviate.classes._typing.generated.clients_for_others import *
+else:
+    from weaviate.classes._typing.generated.clients_for_pyright import *

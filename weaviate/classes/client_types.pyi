@@ -1,0 +1,32 @@
+"""All that the stubs of `weaviate-codegen classes --client` import, beside the names of `weaviate.classes`.
+
+Users commit those stubs, so a name that they use may move behind this module, but never leave it.
+"""
+
+from weaviate_graphql import arguments
+
+from weaviate.async_client import AsyncRestT_co
+from weaviate.classes._typing import by_checker as checker
+from weaviate.classes._typing import checks, dicts, entries, queries
+from weaviate.classes._typing.generated import clients
+from weaviate.classes._typing.rest import AsyncRest, Rest
+from weaviate.client import RestT_co
+from weaviate.gql.get import LinkTo
+from weaviate.types import UUID, SequenceNotStr
+
+__all__ = [
+    "UUID",
+    "AsyncRest",
+    "AsyncRestT_co",
+    "LinkTo",
+    "Rest",
+    "RestT_co",
+    "SequenceNotStr",
+    "arguments",
+    "checker",
+    "checks",
+    "clients",
+    "dicts",
+    "entries",
+    "queries",
+]

@@ -1,1 +1,0 @@
-"""Queries for the classes of `--strict` modules have no code of their own. `selected_queries.pyi` has their types."""
