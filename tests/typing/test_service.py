@@ -77,4 +77,6 @@ async def run_pieces(module: Any, functions: dict[str, Any]) -> dict[str, str]:
                     await function(client, aclient, QUESTIONS.get(name, "body"), uuid, True, ticket)
                 except Exception as error:
                     failures[name] = repr(error)
+                # An import by key would warn about the customers of an earlier piece, whose uuids are random.
+                client.batch.delete_objects(module.Customer, module.Customer.uuid != customer.uuid)
     return failures
