@@ -382,7 +382,7 @@ class AsyncDataObject:
     def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> AsyncIterator[JsonObject]: ...
     @overload
     def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> AsyncIterator[JsonObject]: ...
-    def iterate(
+    def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
         *,
@@ -446,7 +446,7 @@ class AsyncDataObject:
     def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> AsyncExport[JsonObject]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExportOptions]) -> AsyncExport[JsonObject]: ...
-    def export(
+    def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
         *,

@@ -387,6 +387,7 @@ class DataObject:
         read = partial(get_object, identity, name, node_name=node_name, consistency_level=level, tenant=tenant)
         return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
+    # Checkers can't tell that every `Selects` is a class, so they doubt the implementations of `iterate` and `export`.
     @overload
     def iterate(
         self,
@@ -411,7 +412,7 @@ class DataObject:
     def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> Iterator[JsonObject]: ...
     @overload
     def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> Iterator[JsonObject]: ...
-    def iterate(
+    def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
         *,
@@ -481,7 +482,7 @@ class DataObject:
     def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> Export[JsonObject]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExportOptions]) -> Export[JsonObject]: ...
-    def export(
+    def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
         *,

@@ -92,7 +92,7 @@ Additions: TypeAlias = (
     Sequence[Added[_Tag, Widens[_Row, Of[_Tag], _Result]]] | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]
 )
 
-class HasOwner(Protocol[_T_co]): ...  # type: ignore[misc]
+class HasOwner(Protocol[_T_co]): ...
 
 # Error messages. If no overload fits, mypy names the wrong argument only of the first one that fits roughly.
 
