@@ -6,6 +6,7 @@ import json
 import logging
 import os
 import runpy
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -23,6 +24,7 @@ from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"
 STUB_PROGRAM = HERE / "stub_program.py"
+CHECKED_PROGRAM = HERE / "checked_program.py"
 
 
 @pytest.fixture(params=RELEASES, ids=lambda release: release.version)
@@ -87,6 +89,23 @@ def test_type_checkers_accept_its_generated_classes(release):
     with_stub = [str(STUB_PROGRAM)] if has_query_types else []
 
     assert checkers.mypy(release.folder, str(TYPED_PROGRAM), *with_stub) == []
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
+def test_stubs_with_their_own_client_accept_right_calls_and_report_mistakes(checker, tmp_path):
+    pytest.importorskip(checker)
+    program, pages = CHECKED_PROGRAM.read_text(), HERE / "0.6.0" / "pages"
+    for mode, folder in ("plain", pages), ("strict", pages / "strict"):
+        shutil.copy(folder / "library.pyi", tmp_path / f"{mode}_library.pyi")
+        shutil.copy(folder / "library.py", tmp_path / f"{mode}_library.py")
+        tmp_path.joinpath(f"{mode}.py").write_text(program.replace("from library ", f"from {mode}_library "))
+    files = "plain.py", "strict.py"
+    mistakes = [number for number, line in enumerate(program.splitlines(), 1) if line.endswith("# mistake")]
+
+    errors = [message for message in getattr(checkers, checker)(tmp_path, *files) if message.is_error]
+
+    assert {(error.file, error.line) for error in errors} == {(file, n) for file in files for n in mistakes}, errors
 
 
 @pytest.mark.filterwarnings("ignore")
