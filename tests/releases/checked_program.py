@@ -5,7 +5,7 @@ from typing import assert_type
 
 from library import Article, AsyncTypedClient, Author, TypedClient
 
-from weaviate.classes import Selectable, TypedGet
+from weaviate.classes import Selectable, TypedGet, unchecked
 
 
 def search(client: TypedClient) -> None:
@@ -30,7 +30,7 @@ def by_name(client: TypedClient, name: str) -> None:
     response = client.query.get("Article", ["title"]).with_additional("id").with_bm25("sea", ["title"]).do()
     print(response["data"]["Get"]["Article"][0]["title"])
     print(response["data"]["Get"]["Article"][0]["titel"])  # mistake
-    client.query.get(name, [name]).with_limit(1).do()
+    client.query.get(unchecked(name), [unchecked(name)]).with_limit(1).do()
     client.query.aggregate("Article").with_meta_count().do()
     client.query.get("Article").with_where({"path": ["titel"], "operator": "Equal", "valueText": "sea"})  # mistake
     client.query.get("Artikel", ["title"])  # mistake
