@@ -97,7 +97,7 @@ def generate(weaviate: Path, aio: Mapping[str, bytes]) -> Files:
     def read(path: str) -> bytes:
         return aio[path.removeprefix("aio/")] if path.startswith("aio/") else weaviate.joinpath(path).read_bytes()
 
-    texts = {"__init__.pyi": '"""The client and its clauses, as each type checker sees them."""\n'}
+    texts = {"__init__.py": '"""The client and its clauses, as each type checker sees them."""\n'}
     for name, write in ("clauses", _clauses), ("clients", _clients):
         texts[f"{name}.pyi"] = _CHOICE.format(f"{_TYPING}.generated.{name}")
         texts |= {f"{name}_for_{checker.value}.pyi": write(Sources(read), checker) for checker in Checker}
