@@ -126,7 +126,7 @@ def describe(client: weaviate.Client, url: str) -> str:
 
 def make_room(client: weaviate.Client, definition: dict[str, Any]) -> None:
     """Delete the class that an interrupted tour left behind. Exit if another class has its name."""
-    name = definition["class"]
+    name: str = definition["class"]
     if not client.schema.exists(name):
         return
     if client.schema.get(name).get("description") != definition["description"]:

@@ -194,7 +194,7 @@ def from_database(value: Any, parents: tuple[int, ...] = ()) -> Any:
         return int(value) if value.as_tuple().exponent == 0 else float(value)
     if isinstance(value, (bytes, bytearray)) or (isinstance(value, memoryview) and value.format in "Bc"):
         return Base64.of(bytes(cast("bytes", value)))
-    given: Any = value
+    given = cast("Any", value)
     if id(given) in parents or len(parents) > _MAX_DEPTH:
         return given
     if is_object(given) and not PLAIN_TYPES.issuperset(map(type, given.values())):

@@ -6,6 +6,7 @@ The dicts that the server describes are in `weaviate_graphql.arguments`.
 # Responses are dicts for old annotations, and take only their own keys.
 # mypy: disable-error-code="misc, override, overload-overlap"
 # pyright: reportIncompatibleMethodOverride=false, reportOverlappingOverload=false, reportGeneralTypeIssues=false
+# pyright: reportIncompatibleVariableOverride=false
 # ruff: noqa: N815
 
 from collections.abc import Mapping, Sequence
