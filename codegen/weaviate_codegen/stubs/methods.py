@@ -149,7 +149,7 @@ class Methods:
             of_class = by_name.on(self._self(page=f"entries.{place}[{_QUERIED}]"))
             yield of_class.optional("properties", "NameSelection[_Selected]", "...")
             if kind == "Get" and self._checker is Checker.PYRIGHT:  # see `NameSelection`
-                yield of_class.required("properties", "_Selected | None")
+                yield from _with_one_name(of_class)
         yield self._elsewhere(method)
 
     def _selecting(self, method: Signature) -> Iterator[Signature]:
@@ -342,6 +342,16 @@ class Methods:
             )
             completing = replace(method, parameters=given, returns="queries.UnknownClassOrProperty")
             yield completing.on(self._self(page="entries.Completes[_P]"))
+
+
+def _with_one_name(get: Signature) -> Iterator[Signature]:
+    """Yield the overloads of `get` for a single property name or None.
+
+    At a positional parameter, pyright completes the names of all overloads together. It skips an unpacked tuple.
+    """
+    positional = Parameter("*properties", "*tuple[_Selected | None]", None, is_keyword=False)
+    yield replace(get, parameters=(*get.without("properties").parameters, positional))
+    yield get.required_keyword("properties", "_Selected | None")
 
 
 def _with_exact(method: Signature) -> Iterator[Signature]:

@@ -4348,7 +4348,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4366,7 +4375,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4384,7 +4402,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4402,7 +4429,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4420,7 +4456,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4438,7 +4483,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4456,7 +4510,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4474,7 +4537,16 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: CheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9101,7 +9173,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9119,7 +9200,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9137,7 +9227,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9155,7 +9254,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9173,7 +9281,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9191,7 +9308,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9209,7 +9335,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9227,7 +9362,16 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: _Selected | None,
+        class_name: _Name, *properties: *tuple[_Selected | None],
+    ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def get(
+        self: AsyncCheckedQuery[
+            queries.TenantMissing, Any,
+            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        ],
+        class_name: _Name, *, properties: _Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
