@@ -236,7 +236,11 @@ def get_results(
     def is_returned(name: str) -> bool:
         return any(node.name.value == name for node in _selected_below(info, info.field_nodes))
 
-    results = ObjectSearch(server, collection, arguments, set(additional), check_references).results(is_returned)
+    def is_in_row(name: str) -> bool:
+        return any(node.name.value == name for node in fields(info, selections(info.field_nodes)))
+
+    search = ObjectSearch(server, collection, arguments, set(additional), check_references)
+    results = search.results(is_returned, is_in_row)
     if "rerank" in additional:
         results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
     if "generate" in additional:

@@ -78,13 +78,16 @@ class ObjectSearch:
         self.too_far: list[Row] = []
         """The results of a vector search that its threshold has removed from the page."""
 
-    def results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
+    def results(
+        self, is_returned: Callable[[str], bool], is_in_row: Callable[[str], bool] | None = None
+    ) -> Sequence[Row | grouping.RowGroup]:
         """Run the query, and return its results.
 
         With `filterExpiredObjects`, expired objects are removed after pagination, as on the server. `is_returned`
-        returns True for the name of a property that the query returns.
+        returns True for the name of a property that the query returns. `is_in_row` does so only if the query returns it
+        outside the hits of a group. By default, the two are the same.
         """
-        results, settings = self.all_results(is_returned), self.collection.time_to_live
+        results, settings = self.all_results(is_in_row or is_returned), self.collection.time_to_live
         if not settings.get("filterExpiredObjects"):
             return results
         now = self.server.store.now()
@@ -209,7 +212,7 @@ class ObjectSearch:
     ) -> Sequence[Row | grouping.RowGroup]:
         """Run a hybrid search.
 
-        As on the server, objects that lack the keywords are grouped only if the query returns the grouping property.
+        As on the server, objects that lack the keywords are grouped only if the row returns the grouping property.
         """
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
