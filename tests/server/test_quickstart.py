@@ -1,5 +1,6 @@
 """The quickstart and the README run the same on every back end."""
 
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -49,7 +50,7 @@ def test_the_story_is_the_same_everywhere(address, told_in_memory):
 
 @pytest.mark.smoke
 def test_a_type_checker_finds_the_typo_of_the_tour_and_nothing_else(told_in_memory):
-    (error,) = (line for line in results(told_in_memory) if "error" in line or "warning" in line)
+    (error,) = (line for line in results(told_in_memory) if re.match(r"\S+:\d+:", line))
 
     assert error.startswith("tour.py:")
     assert "titel" in error

@@ -49,7 +49,7 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
     listed = {*CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
     for name, definitions in (by_name | typed).items():
         if definitions[-1].returns == "Self" and name not in listed:
-            raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in clause_table.py")
+            raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in the clause table")
     return (
         {name: definitions[-1].replaced("VectorName", "str") for name, definitions in by_name.items()},
         {name: definitions[-1] for name, definitions in typed.items()},
