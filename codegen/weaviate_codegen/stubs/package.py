@@ -107,7 +107,7 @@ def generate(weaviate: Path, aio: Mapping[str, bytes]) -> Files:
 def _clauses(sources: Sources, checker: Checker) -> str:
     lines = [clauses.VARIABLES.rstrip(), *clauses.clause_classes(sources, checker)]
     return _module(
-        "The clauses of queries. `clause_table.py` of the generator has their forms.", lines, sources, checker
+        "The clauses of queries. The clause table of the generator has their forms.", lines, sources, checker
     )
 
 

@@ -1,5 +1,5 @@
 # Made by `scripts/codegen`. Not to be edited: change the source and run it again.
-"""The clauses of queries. `clause_table.py` of the generator has their forms."""
+"""The clauses of queries. The clause table of the generator has their forms."""
 
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
