@@ -101,8 +101,8 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
 @pytest.mark.tools
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
 def test_an_example_runs_without_a_server(example, tmp_path):
-    # The tests' own path, since a relative PYTHONPATH means something else in another folder.
-    environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
+    # Absolute folders, since the example runs in another one. No standard library: ty would read it in place of its stubs.
+    environ = os.environ | {"PYTHONPATH": os.pathsep.join(str(ROOT / name) for name in ("", "generated", "codegen"))}
     command = [sys.executable, "-W", "error", example, ":memory:"]
 
     finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
