@@ -2,7 +2,7 @@
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
 also writes the figures of the server and hybrid benchmarks into `docs/performance.md`, and the costs of workarounds
-into `docs/guides/server-faults.md`.
+into `docs/reference/server-faults.md`.
 """
 
 from __future__ import annotations
@@ -130,7 +130,7 @@ def main() -> None:
     page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
     if (hybrid := ROOT / "benchmarks" / "results" / "hybrid.json").exists():
         page.write_text(with_page_times(page.read_text("utf-8"), json.loads(hybrid.read_text())), "utf-8")
-    page, repairs = ROOT / "docs" / "guides" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
+    page, repairs = ROOT / "docs" / "reference" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
     page.write_text(with_costs(page.read_text("utf-8"), json.loads(repairs.read_text())), "utf-8")
     for path in sorted(ROOT.glob("benchmarks/results/*.json")):
         draw(json.loads(path.read_text()), ROOT / "docs" / "images" / f"benchmark-{path.stem}.svg")

@@ -94,7 +94,7 @@ def add_addresses(_app: Sphinx, page: str, source: list[str]) -> None:
     if distribution.REPOSITORY:
         source[0] = source[0].replace("In a clone of this repository", f"In a clone of <{distribution.REPOSITORY}>")
         if page == "index":
-            source[0] = source[0].replace("reference/index\n", f"reference/index\nSource <{distribution.REPOSITORY}>\n")
+            source[0] = source[0].replace("api/index\n", f"api/index\nSource <{distribution.REPOSITORY}>\n")
 
 
 def link_root_pages(_app: Sphinx, doctree: nodes.document) -> None:
@@ -109,9 +109,9 @@ def qualify_names(app: Sphinx, doctree: nodes.document) -> None:
     """Tell apart resources, responses and REST models of the same name, such as `Schema`."""
     for link in doctree.findall(pending_xref):
         name = link["reftarget"]
-        if app.env.docname == "reference/rest" and name[:1].isupper():
+        if app.env.docname == "api/rest" and name[:1].isupper():
             link["reftarget"] = f"weaviate_rest.models.{name}"
-        elif app.env.docname == "reference/clients" and name in {"Classification", "Schema"}:
+        elif app.env.docname == "api/clients" and name in {"Classification", "Schema"}:
             link["reftarget"] = f"weaviate.{name.lower()}.{name}"
 
 

@@ -70,9 +70,9 @@ CHECKERS = {"ty": ["check", "--output-format", "concise"], "mypy": []}
 
 READ_NEXT = """
 Read next:
-  docs/guides/start-with-types.md   typed classes for your own schema
+  docs/tutorial.md   typed classes for your own schema
   docs/guides/queries.md            filters, searches and sorting
-  docs/after-graphql.md             keep your code for weaviate-client 3 running"""
+  docs/switching/after-graphql.md             keep your code for weaviate-client 3 running"""
 
 
 def main() -> None:

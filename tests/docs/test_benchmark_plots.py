@@ -36,7 +36,7 @@ def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
 
 def test_the_costs_of_workarounds_are_those_of_the_recorded_run():
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/repairs.json").read_text())
-    page = (recorded_runs.ROOT / "docs/guides/server-faults.md").read_text("utf-8")
+    page = (recorded_runs.ROOT / "docs/reference/server-faults.md").read_text("utf-8")
 
     assert recorded_runs.with_costs(page.replace("| count of IsNull |", "| outdated |"), run) == page
 

@@ -1,4 +1,4 @@
-"""The commands of docs/guides/command-line.md run, in their order, with local mode in place of the servers."""
+"""The commands of docs/reference/command-line.md run, in their order, with local mode in place of the servers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from weaviate.cli.command_line import main
 if TYPE_CHECKING:
     import pytest
 
-PAGE = Path(__file__).parents[2] / "docs" / "guides" / "command-line.md"
+PAGE = Path(__file__).parents[2] / "docs" / "reference" / "command-line.md"
 SERVERS = {
     "http://localhost:8080": {},
     "https://my-cluster.weaviate.network": {

@@ -2,7 +2,8 @@
 
 The blocks of a page run in order in one namespace, in a temporary folder, and print what the page shows as comments. A
 block that needs what a test does not have, such as a server at a fixed address, is marked ```python no-run. A page
-that uses Ray has a cluster. Pages that use Ray or typed classes have a server at http://localhost:8080.
+that uses Ray has a cluster. Pages that use Ray or the module `library` have a server at http://localhost:8080.
+`library` is generated from docs/library.schema.json. The server has its classes, and stand-ins for their models.
 """
 
 import doctest
@@ -18,16 +19,18 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests import local_mode
+from tests.typing import checkers
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
+from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
 
 ROOT = Path(__file__).parents[2]
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
+GUIDES = sorted(ROOT.glob("docs/guides/*.md"))
 EXAMPLES = sorted((ROOT / "examples").glob("*.py"))
 MODULES = sorted(path for path in (ROOT / "weaviate").rglob("*.py") if ">>> " in path.read_text())
 
-LIBRARY = ROOT / "examples" / "typed_library"
+LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
 
 FENCE = re.compile(r"(`{3,})\s*(.*?)\s*")
 OUTPUT = re.compile(r"\s*print\(.*\)  # (.+)|# (.+)")
@@ -62,10 +65,23 @@ def with_marks(page):
     return pytest.param(page, marks=[pytest.mark.tools] if "import ray" in page.read_text() else [])
 
 
+def uses_library(page):
+    return any(re.match(r"(from|import) library\b", line) for _, code in blocks(page) for line in code)
+
+
+def write_library(folder):
+    codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
+
+
+def serve_with_stand_ins():
+    models = {"vectorizer": HashingVectorizer(), "generator": echo_generator, "reranker": word_reranker}
+    return serve(grpc_port=None, env={}, **models)
+
+
 @pytest.fixture
 def local_server():
-    with local_mode.serving({}) as url:
-        yield url
+    with serve_with_stand_ins() as server:
+        yield server.url
 
 
 @pytest.mark.filterwarnings(
@@ -80,15 +96,14 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
     text, server = page.read_text(), address
     if "import ray" in text:
         request.getfixturevalue("ray_logs")
-    if any(module in text for module in ("import ray", "from library import")):
+    if "import ray" in text or uses_library(page):
         server = request.getfixturevalue("local_server")
-    if "from library import" in text:
-        options = ["--client", *["--strict"] * ("classes --strict" in text)]
-        codegen(["classes", *options, "--schema", str(LIBRARY / "library.schema.json"), "--out", "library.py"])
+    if uses_library(page):
+        write_library(tmp_path)
         monkeypatch.syspath_prepend(tmp_path)
         monkeypatch.delitem(sys.modules, "library", raising=False)
         with weaviate.Client(server) as client:
-            client.schema.create(str(LIBRARY / "library.schema.json"))
+            client.schema.create(str(LIBRARY_SCHEMA))
 
     for line, code in blocks(page):
         # As many empty lines in front, so that a traceback names the line of the page.
@@ -96,6 +111,17 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         printed = capsys.readouterr().out.splitlines()
         shown = list(shown_output(code))
         assert printed == shown or not shown, f"{page}:{line}"
+
+
+@pytest.mark.tools
+def test_the_typed_guides_pass_mypy(tmp_path):
+    write_library(tmp_path)
+    programs = {f"{page.stem.replace('-', '_')}_guide.py": page for page in GUIDES if uses_library(page)}
+    for name, page in programs.items():
+        code = {start + offset: line for start, lines in blocks(page) for offset, line in enumerate(lines, 1)}
+        (tmp_path / name).write_text("\n".join(code.get(number, "") for number in range(1, max(code) + 1)))
+
+    assert [message for message in checkers.mypy(tmp_path, *programs) if message.is_error] == []
 
 
 @pytest.mark.tools

@@ -70,12 +70,12 @@ def downloaded_model():
 
 @pytest.mark.tools
 @pytest.mark.usefixtures("downloaded_model")
-@pytest.mark.parametrize("page", ["semantic-search.md", "notebooks.md"])
+@pytest.mark.parametrize("page", ["guides/semantic-search.md", "recipes/notebooks.md"])
 def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     namespace = {}
 
-    for _, code in blocks(ROOT / "docs" / "guides" / page, ("python no-run",)):
+    for _, code in blocks(ROOT / "docs" / page, ("python no-run",)):
         exec("\n".join(code).replace("http://localhost:8080", ":memory:"), namespace)
         namespace["client"].close()
         assert capsys.readouterr().out.splitlines() == list(shown_output(code))

@@ -187,13 +187,13 @@ def test_search_finds_a_method(url, browser):
 
     assert first.inner_text() == "weaviate.gql.get.GetBuilder.with_near_vector"
     first.click()
-    assert page.url.startswith(url + "reference/queries.html")
+    assert page.url.startswith(url + "api/queries.html")
     page.close()
 
 
 def test_code_is_copied_without_prompts_and_output(url, browser):
     page = open_page(browser, permissions=["clipboard-read", "clipboard-write"])
-    page.goto(url + "reference/util.html")
+    page.goto(url + "api/util.html")
 
     example = page.locator("div.highlight", has_text="generate_uuid5").first
     example.hover()

@@ -13,7 +13,7 @@ from tests.docs.test_examples import ROOT, blocks
 from tests.newer_server import SNAPSHOTS, newer_server
 from tests.typing import checkers
 
-GUIDE = ROOT / "docs" / "guides" / "new-servers.md"
+GUIDE = ROOT / "docs" / "operations" / "new-servers.md"
 
 TYPED = """
 from typing import assert_type

@@ -37,13 +37,12 @@ def record(folder: Path, checkout: Path) -> None:
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")
     subprocess.run([sys.executable, HERE / "stored_pickles.py", folder], check=True)
-    for page in [checkout / "README.md", *sorted(checkout.glob("docs/guides/*.md"))]:
+    for page in [checkout / "README.md", *sorted(checkout.glob("docs/**/*.md"))]:
         text = page.read_text("utf-8")
         if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp)", text, re.M):
             folder.joinpath("pages").mkdir(exist_ok=True)
             shutil.copyfile(page, folder / "pages" / page.name)
-    schema = shutil.copy(checkout / "examples" / "typed_library" / "library.schema.json", folder / "pages")
-    codegen("classes", "--client", "--schema", schema, "--out", folder / "pages" / "library.py")
+    schema = shutil.copy(checkout / "docs" / "library.schema.json", folder / "pages")
     folder.joinpath("pages", "strict").mkdir(exist_ok=True)
     codegen("classes", "--client", "--strict", "--schema", schema, "--out", folder / "pages" / "strict" / "library.py")
     with tempfile.TemporaryDirectory() as temporary:

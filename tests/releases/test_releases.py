@@ -16,8 +16,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests import local_mode
-from tests.docs.test_examples import blocks, shown_output
+from tests.docs.test_examples import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
 from tests.typing import checkers
@@ -114,9 +113,10 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
     failed = {}
     for page in sorted(release.folder.glob("pages/*.md")):
         monkeypatch.chdir(tmp_path_factory.mktemp(page.stem))
-        with local_mode.serving({}) as url:
-            if any(line.startswith("from library import") for _, code in blocks(page) for line in code):
-                is_strict = "classes --strict" in page.read_text("utf-8")
+        with serve_with_stand_ins() as server:
+            url = server.url
+            if uses_library(page):
+                is_strict = "classes --strict" in page.read_text("utf-8") or not page.with_name("library.py").exists()
                 monkeypatch.syspath_prepend(page.parent / "strict" if is_strict else page.parent)
                 monkeypatch.delitem(sys.modules, "library", raising=False)
                 with weaviate.Client(url) as client:

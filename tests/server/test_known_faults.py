@@ -462,7 +462,7 @@ def test_references_from_a_tenant_to_a_class_without_tenants(client, connect, ba
 
 
 def test_the_guide_has_a_row_for_each_fault():
-    table = (ROOT / "docs/guides/server-faults.md").read_text("utf-8").split("\n## The faults")[1]
+    table = (ROOT / "docs/reference/server-faults.md").read_text("utf-8").split("\n## The faults")[1]
     table = table.partition("\n## ")[0]
     rows = [line for line in table.splitlines() if line.startswith("| ")]
 

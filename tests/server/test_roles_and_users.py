@@ -13,7 +13,7 @@ from tests.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
-GUIDE = ROOT / "docs" / "guides" / "roles-and-users.md"
+GUIDE = ROOT / "docs" / "operations" / "roles-and-users.md"
 SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line in lines)
 SETTINGS["OBJECTS_TTL_DELETE_SCHEDULE"] = "@yearly"  # without a schedule, classes can't have a time to live
 ALL = {"create": True, "read": True, "update": True, "delete": True}

@@ -2,7 +2,7 @@
 
 The client uses this list to apply workarounds or to warn (see `_query/stages.py`). Local mode does not reproduce the
 bugs, but warns if a bug would affect a request and its data. `tests/server/test_known_faults.py` checks which bugs each
-server still has, and `docs/guides/server-faults.md` lists the bugs for users.
+server still has, and `docs/reference/server-faults.md` lists the bugs for users.
 """
 
 from __future__ import annotations

@@ -244,7 +244,7 @@ def test_an_error_has_status_2(command, arguments, message):
 
 
 def test_the_guide_shows_what_the_command_prints(command):
-    page = (Path(__file__).parents[3] / "docs" / "guides" / "check.md").read_text("utf-8")
+    page = (Path(__file__).parents[3] / "docs" / "switching" / "check.md").read_text("utf-8")
     line, *shown = page.partition("```console\n")[2].partition("```")[0].splitlines()
     article = [{"name": "title", "dataType": ["text"]}, {"name": "wordCount", "dataType": ["int"]}]
     write(
