@@ -27,7 +27,7 @@ def library(tmp_path, monkeypatch):
 
 
 def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_run():
-    assert [SWITCH] == [code for _, code in blocks(ROOT / "docs" / "installation.md", ("py",))]
+    assert [SWITCH] == [code for _, code in blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))]
 
 
 def test_the_typed_search_prints_what_it_shows(library, capsys):

@@ -1,4 +1,4 @@
-"""A project that pins weaviate-client 3.23.1 follows the page on installation. Its packages come from the index."""
+"""A project that pins weaviate-client 3.23.1 follows the page on switching. Its packages come from the index."""
 
 import os
 import re
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.tools
 
 ROOT = Path(__file__).parents[2]
 PIN = "weaviate-client==3.23.1"
-[(_, SWITCH)] = blocks(ROOT / "docs" / "installation.md", ("py",))
+[(_, SWITCH)] = blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))
 PYPROJECT = f"""\
 [project]
 name = "library"
