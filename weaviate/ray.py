@@ -21,11 +21,11 @@ from weaviate.data.object_origin import tenant_of
 from weaviate.data.user_models import has_required
 from weaviate.data.uuid_ranges import END, divided
 from weaviate.exceptions import BatchError
-from weaviate.files.column_names import UUID_NAMES, name_key
 from weaviate.files.import_report import CompactCounter
-from weaviate.files.row_edits import RowEdits
-from weaviate.files.table_sources import ArrowSource
-from weaviate.files.tables import example_of
+from weaviate.files.plan.row_edits import RowEdits
+from weaviate.files.sources.table_sources import ArrowSource
+from weaviate.files.values.column_names import UUID_NAMES, name_key
+from weaviate.files.values.table_cells import example_of
 from weaviate.types import printable
 from weaviate.version import install_command
 

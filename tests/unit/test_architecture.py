@@ -74,6 +74,7 @@ WRONG_IMPORTS = {
     "weaviate/gql/b.py": ("from weaviate import Client", "weaviate.gql.b -> weaviate "),
     "weaviate/_core/a.py": ("import socket", "weaviate._core.a -> socket"),
     "weaviate/local/a.py": ("import httpx2", "weaviate.local.a -> httpx2"),
+    "weaviate/files/values/a.py": ("import weaviate.files.plan", "weaviate.files.values.a -> weaviate.files.plan"),
     "weaviate/helpers.py": ("", "weaviate.helpers"),
     "weaviate_rest/a.py": ("from weaviate.types import UUID", "weaviate_rest.a -> weaviate.types"),
     "weaviate_graphql/a.py": ("import weaviate_rest", "weaviate_graphql.a -> weaviate_rest"),

@@ -12,7 +12,7 @@ import pytest
 
 import weaviate
 from weaviate.connect.flow import finish_in_thread
-from weaviate.files import row_queue
+from weaviate.files.jobs import row_queue
 from weaviate.util import generate_uuid5
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}

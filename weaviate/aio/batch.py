@@ -293,8 +293,8 @@ class AsyncBatch(BatchState[TaskEngine]):
         column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
         "_source.embedding".
         """
-        from weaviate.files.bulk import BulkImport, import_objects_async
-        from weaviate.files.import_request import ImportRequest, uuid_source
+        from weaviate.files.jobs.bulk_import import BulkImport, import_objects_async
+        from weaviate.files.sources.import_request import ImportRequest, uuid_source
 
         settings = self.settings
         if objects_per_minute is not None:
@@ -380,7 +380,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
         `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         """
-        from weaviate.files.updates import UpdateArguments, update_objects_async
+        from weaviate.files.jobs.bulk_update import UpdateArguments, update_objects_async
 
         arguments = UpdateArguments(
             class_name=class_name,

@@ -306,8 +306,8 @@ class Batch(BatchState[ThreadEngine]):
         column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
         "_source.embedding".
         """
-        from weaviate.files.bulk import BulkImport, import_objects
-        from weaviate.files.import_request import ImportRequest, uuid_source
+        from weaviate.files.jobs.bulk_import import BulkImport, import_objects
+        from weaviate.files.sources.import_request import ImportRequest, uuid_source
 
         settings = self.settings
         if objects_per_minute is not None:
@@ -393,7 +393,7 @@ class Batch(BatchState[ThreadEngine]):
         `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
         `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
         """
-        from weaviate.files.updates import UpdateArguments, update_objects
+        from weaviate.files.jobs.bulk_update import UpdateArguments, update_objects
 
         arguments = UpdateArguments(
             class_name=class_name,

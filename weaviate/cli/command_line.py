@@ -143,7 +143,7 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
 def _import(args: Namespace) -> int:
     from weaviate._core.arguments import class_name_of
     from weaviate.cli.file_import import FileImport
-    from weaviate.files.import_request import ImportRequest
+    from weaviate.files.sources.import_request import ImportRequest
 
     if args.failed and Path(args.failed).resolve() == Path(args.file).resolve():
         raise UsageError("--failed must not be the file that is read")
@@ -196,7 +196,7 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
 
 def _export(args: Namespace) -> int:
     from weaviate.cli.file_export import STANDARD_OUTPUT, FileExport, columns_of, file_format
-    from weaviate.files.exported_schema import schema_path
+    from weaviate.files.sources.exported_schema import schema_path
 
     if file_format(args.out) != "csv" and args.spreadsheet:
         raise UsageError(f"--spreadsheet is for files in .csv, {args.out} was given")

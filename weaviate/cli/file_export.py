@@ -20,8 +20,8 @@ from weaviate._core.imports import optional_package
 from weaviate._core.objects import as_row, vector_column
 from weaviate.cli.connection_options import UsageError
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.files.exported_schema import METADATA_KEY, encode_classes, schema_path
-from weaviate.files.spreadsheet import escape_cell
+from weaviate.files.sources.excel_sheets import escape_cell
+from weaviate.files.sources.exported_schema import METADATA_KEY, encode_classes, schema_path
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -14,8 +14,8 @@ from weaviate._core.objects import as_row, vector_fields
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import json_line
-from weaviate.files.bulk import BulkImport, import_objects, read_rows, start_rows
-from weaviate.files.row_queue import refused_row
+from weaviate.files.jobs.bulk_import import BulkImport, import_objects, read_rows, start_rows
+from weaviate.files.jobs.row_queue import refused_row
 from weaviate.types import is_mapping, printable
 
 if TYPE_CHECKING:
@@ -26,9 +26,9 @@ if TYPE_CHECKING:
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.files.import_report import Note
-    from weaviate.files.import_request import ImportRequest
-    from weaviate.files.row_reader import ReadPart
+    from weaviate.files.plan.row_reader import ReadPart
     from weaviate.files.sources import FileOptions
+    from weaviate.files.sources.import_request import ImportRequest
 
 
 _SHOWN_ROWS = 5
@@ -156,7 +156,7 @@ def file_options(args: argparse.Namespace) -> FileOptions:
     Raises `UsageError` for a missing file, an unsupported file extension, or a malformed `--rename`.
     """
     from weaviate.files.import_report import FileError
-    from weaviate.files.records import file_kind
+    from weaviate.files.sources.file_sources import file_kind
 
     try:
         file_kind(args.file)

@@ -24,9 +24,9 @@ from weaviate.cli.check.declared_types import DeclaredQuery, DeclaredTypes, Dump
 from weaviate.cli.check.known_values import Defined
 from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
-from weaviate.files.column_names import ColumnNames
-from weaviate.files.import_request import ImportRequest
-from weaviate.files.row_edits import RowEdits
+from weaviate.files.plan.row_edits import RowEdits
+from weaviate.files.sources.import_request import ImportRequest
+from weaviate.files.values.column_names import ColumnNames
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping

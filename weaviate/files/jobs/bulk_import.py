@@ -1,0 +1,438 @@
+"""Runs `batch.import_objects`: sends rows through a batch engine, and reports the outcome of each row."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import sys
+import time
+import warnings
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from weaviate._core.arguments import count_text
+from weaviate._core.terminal import progress_bar
+from weaviate.batch.results import ImportResult
+from weaviate.connect.flow import finish_in_thread
+from weaviate.connect.transport import extend_message
+from weaviate.exceptions import BatchError, WeaviateBaseError
+from weaviate.files.import_report import Note
+from weaviate.files.jobs.row_import import RowImport
+from weaviate.files.jobs.row_queue import LINKED_ROWS, RowQueue
+from weaviate.files.sources.object_source import ObjectSource, is_batch
+from weaviate.files.sources.table_sources import is_arrow
+from weaviate.types import printable
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+    from contextlib import AbstractContextManager
+
+    from weaviate.batch.engine import Engine
+    from weaviate.batch.results import FailedItem
+    from weaviate.batch.task_engine import TaskEngine
+    from weaviate.batch.thread_engine import ThreadEngine
+    from weaviate.connect.flow import Flow
+    from weaviate.files.plan.row_reader import ReadPart
+    from weaviate.files.sources.base_source import Part
+    from weaviate.files.sources.import_request import ImportRequest
+
+T = TypeVar("T")
+
+_LOG = logging.getLogger("weaviate")
+_READ_SECONDS = 0.005
+"""The time for which a thread reads parts. Switching threads for each row would take longer than reading the row."""
+
+
+def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
+    """Send all rows of an import, stop the engine, and return the result.
+
+    The engine must not be used for anything else. If the import raises, the rows that were already read are sent or
+    counted as failed, and the exception gets the attribute `result`.
+    """
+
+    def ask(flow: Flow[None]) -> None:
+        engine.connection.run(_with_retries(engine, flow))
+
+    rows = run.rows
+    engine.wait_as_import()
+    try:
+        start_rows(rows, ask)
+        with run.progress_bar() as advance:
+            for part in rows.parts(engine.settings.batch_size):
+                engine.wait_for_room()
+                if rows.feed(part):
+                    ask(rows.settle())
+                if run.send_ready():
+                    _end_round(engine, run)
+                advance(len(part.rows) + len(part.skipped))
+        ask(rows.settle(is_last=True))
+        run.send_ready()
+        _end_round(engine, run)
+        rows.check_vectors_used()
+        run.raise_failures()
+    except BaseException as error:
+        if _is_input_error(error):
+            with suppress(Exception):
+                ask(rows.settle(is_last=True))
+        run.queue_rest(error)
+        engine.flush_after(error)
+        run.explain(error)
+        raise
+    finally:
+        engine.stop(engine.connection.clock())
+    return run.report()
+
+
+def _end_round(engine: ThreadEngine, run: BulkImport) -> None:
+    """Send the cross-references of the rows queued so far, wait for all requests, and count the results."""
+    for linked in run.queue.linked_rows():
+        engine.wait_for_room()
+        run.queue.add_references(linked)
+        run.send_ready()
+    engine.flush()
+    run.raise_errors()
+    run.queue.end_round()
+
+
+async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
+    """Do the same as `import_objects` with asyncio. Files are read in a thread."""
+
+    async def ask(flow: Flow[None]) -> None:
+        await engine.connection.run(_with_retries(engine, flow))
+
+    rows = run.rows
+    engine.wait_as_import()
+    try:
+        await start_rows_async(rows, ask)
+        with run.progress_bar() as advance:
+            async for part in _async_parts(rows, engine.settings.batch_size):
+                await engine.wait_for_room()
+                if rows.feed(part):
+                    await ask(rows.settle())
+                if run.send_ready():
+                    await _end_round_async(engine, run)
+                advance(len(part.rows) + len(part.skipped))
+        await ask(rows.settle(is_last=True))
+        run.send_ready()
+        await _end_round_async(engine, run)
+        rows.check_vectors_used()
+        run.raise_failures()
+    except BaseException as error:
+        if _is_input_error(error):
+            with suppress(Exception):
+                await ask(rows.settle(is_last=True))
+        await _clean_up(_call_with_spool(run, partial(run.queue_rest, error)), error)
+        await engine.flush_after(error)
+        await _clean_up(_call_with_spool(run, partial(run.explain, error)), error)
+        raise
+    finally:
+        await _clean_up(engine.stop(engine.connection.clock()), sys.exception())
+    return run.report()
+
+
+async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
+    """Await a cleanup step. If `error` is already a `CancelledError`, suppress a second cancellation.
+
+    An anyio cancel scope cancels every later await too. The caller must get the first `CancelledError`, because that
+    exception has the attribute `result`.
+    """
+    try:
+        await step
+    except asyncio.CancelledError:
+        if not isinstance(error, asyncio.CancelledError):
+            raise
+
+
+async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
+    """Send the cross-references of the rows queued so far, await all requests, and count the results."""
+    remaining = run.queue.linked_rows()
+    while linked := await _call_with_spool(run, lambda: next(remaining, None)):
+        await engine.wait_for_room()
+        run.queue.add_references(linked)
+        run.send_ready()
+    await engine.flush()
+    run.raise_errors()
+    await _call_with_spool(run, run.queue.end_round)
+
+
+async def _call_with_spool(run: BulkImport, function: Callable[[], T]) -> T:
+    """Call a function that reads the rows with cross-references. Use a thread if these rows are in a temporary file."""
+    return await finish_in_thread(function) if run.queue.uses_file else function()
+
+
+def _with_retries(engine: Engine, flow: Flow[None]) -> Flow[None]:
+    """Wrap a flow so that its requests are retried like the engine's batches, for example during a server restart."""
+    return engine.patience.retry_requests(flow) if engine.patience else flow
+
+
+def _is_input_error(error: BaseException) -> bool:
+    """Return True for an error from reading the input, as opposed to a Weaviate error, an interrupt or a cancellation.
+
+    After an input error, the rows that were already read can still be stored.
+    """
+    return isinstance(error, Exception) and not isinstance(error, WeaviateBaseError)
+
+
+def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
+    """Prepare an import: open the source, look up the class, survey the columns, and create what the schema lacks.
+
+    `ask` runs a flow, which sends requests to the server.
+    """
+    rows.open()
+    ask(rows.find_class())
+    rows.survey()
+    ask(rows.start())
+
+
+async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
+    """Prepare an import with asyncio: open the source, look up the class, survey the columns, and extend the schema.
+
+    `ask` runs a flow, which sends requests to the server. Steps that may block run in a thread.
+    """
+    await _call(rows.open, in_thread=_reads_files(rows))
+    await ask(rows.find_class())
+    may_block = _reads_files(rows) or not rows.source.is_stream or bool(rows.request.options)
+    await _call(rows.survey, in_thread=may_block)
+    await ask(rows.start())
+
+
+def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
+    """Yield all rows converted to objects, in chunks, for callers that don't use a batch engine.
+
+    `ask` runs a flow, and `size` is the batch size. If reading raises, the chunks that are ready are yielded first.
+    """
+    try:
+        for part in rows.parts(size):
+            if rows.feed(part):
+                ask(rows.settle())
+            yield from rows.take_ready()
+    except Exception as error:
+        if _is_input_error(error):
+            with suppress(Exception):
+                ask(rows.settle(is_last=True))
+        yield from rows.take_ready()
+        raise
+    ask(rows.settle(is_last=True))
+    yield from rows.take_ready()
+    rows.check_vectors_used()
+
+
+async def read_rows_async(
+    rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]], size: int | None
+) -> AsyncIterator[ReadPart]:
+    """Yield all rows converted to objects, in chunks, for asyncio callers that don't use a batch engine.
+
+    `ask` runs a flow, and `size` is the batch size. This is the async version of `read_rows`.
+    """
+    try:
+        async for part in _async_parts(rows, size):
+            if rows.feed(part):
+                await ask(rows.settle())
+            for read in rows.take_ready():
+                yield read
+    except Exception as error:
+        if _is_input_error(error):
+            with suppress(Exception):
+                await ask(rows.settle(is_last=True))
+        for read in rows.take_ready():
+            yield read
+        raise
+    await ask(rows.settle(is_last=True))
+    for read in rows.take_ready():
+        yield read
+    rows.check_vectors_used()
+
+
+def _reads_files(rows: RowImport) -> bool:
+    """Return True if reading may block on I/O, because the source is a file or an Arrow table, stream or dataset."""
+    return rows.is_file or is_arrow(rows.objects)
+
+
+def _async_parts(rows: RowImport, size: int | None) -> AsyncIterator[Part]:
+    return _read_in_thread(rows.parts(size)) if _reads_files(rows) else _parts_of_objects(rows, size)
+
+
+async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
+    if in_thread:
+        await asyncio.to_thread(function)
+    else:
+        function()
+
+
+async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIterator[Part]:
+    """Yield the rows of a sync or async iterable in parts (chunks of consecutive rows).
+
+    The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
+    """
+    if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
+        groups = rows.groups(batch_size)
+        is_first = True
+        try:
+            async for item in rows.objects:
+                for each in item if is_batch(item) else (item,):
+                    if groups.add(each) or is_first:  # the first row makes the plan
+                        is_first = False
+                        yield groups.take()
+        except BaseException:
+            rest = groups.take()
+            if rest.rows:  # not yielded, because a cancelled task must not wait for room in the queue
+                rows.feed(rest)
+            raise
+        yield groups.take()
+    else:
+        for part in rows.parts(batch_size):
+            yield part
+
+
+async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
+    """Iterate over `parts` (chunks of rows) in a thread. If the iterator raises, first yield the earlier chunks."""
+    while True:
+        some, error = await asyncio.to_thread(_read_some, parts)
+        for part in some:
+            yield part
+        if error is not None:
+            raise error
+        if not some:
+            return
+
+
+def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
+    """Read chunks of rows for about `_READ_SECONDS`. Return the chunks, and the exception if the iterator raised."""
+    some: list[T] = []
+    end = time.monotonic() + _READ_SECONDS
+    try:
+        for part in parts:
+            some.append(part)
+            if time.monotonic() > end:
+                break
+    except Exception as error:  # noqa: BLE001 - raised by the caller
+        return some, error
+    return some, None
+
+
+class BulkImport:
+    """A running import: passes its rows to a batch engine, and reports the result.
+
+    The command line overrides the methods that report. It also passes `on_failure`, which is called with each failed
+    row.
+    """
+
+    def __init__(
+        self,
+        engine: Engine,
+        objects: Any,
+        request: ImportRequest,
+        progress: bool | None = None,
+        total: int | None = None,
+        on_failure: Callable[[FailedItem], None] | None = None,
+    ) -> None:
+        self._engine = engine
+        self._progress = progress
+        self._total = total
+        level = engine.settings.consistency_level
+        is_command = on_failure is not None
+        self.rows = RowImport(objects, request, engine.connection, self.say, level=level, is_command=is_command)
+        self.queue = RowQueue(engine, self.rows, on_failure)
+        self._started = time.monotonic()
+
+    def say(self, note: Note) -> None:
+        """Log a note as a warning, prefixed with the file or the class of the import."""
+        rows = self.rows
+        _LOG.warning("%s: %s", rows.objects if rows.is_file else f"Import into {rows.request.class_name}", note)
+
+    def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
+        """Return a context manager that shows a progress bar and yields a function to advance it."""
+        title = f"Importing {self.rows.request.class_name}"
+        return progress_bar(title, self._total or self.rows.source.count, wanted=self._progress)
+
+    def send_ready(self) -> bool:
+        """Queue the rows that are ready, send full batches, and raise the errors of earlier requests.
+
+        Returns True if the caller should now end the round, which sends the cross-references and counts the results.
+        """
+        for read in self.rows.take_ready():
+            self.queue.add(read)
+        self._engine.send_full()
+        if self._engine.errors:
+            self.raise_errors()
+        return (self.queue.linked >= LINKED_ROWS or self.rows.is_command) and self.queue.is_full
+
+    def queue_rest(self, error: BaseException) -> None:
+        """Queue the remaining rows after `error` has stopped the import.
+
+        Rows that are ready are queued for sending. Rows that still wait for a lookup count as failed. Pending
+        cross-references are queued too, unless more than `2 * LINKED_ROWS` rows have some.
+        """
+        self.rows.give_up(f"the import ended with {type(error).__name__}")
+        for read in self.rows.take_ready():
+            self.queue.add(read)
+        if self.queue.linked <= 2 * LINKED_ROWS:
+            for linked in self.queue.linked_rows():
+                self.queue.add_references(linked)
+
+    def raise_errors(self) -> None:
+        """Raise the errors of failed requests.
+
+        With `raise_on_error`, these errors are dropped instead, because a `BatchError` lists their items at the end.
+        """
+        if self._engine.settings.raise_on_error:
+            self._engine.drop_request_errors()
+        self._engine.raise_errors()
+
+    def raise_failures(self) -> None:
+        """Raise `BatchError` if any object was not stored and `raise_on_error` is set."""
+        if self._engine.settings.raise_on_error and self.queue.failed:
+            raise BatchError(self.queue.failed)
+
+    def report(self) -> ImportResult:
+        """Return the result of the import. Log notes on skipped and replaced rows, and warn if any row failed."""
+        result = self._result()
+        for remark in self.rows.tally.remarks():
+            self.say(Note(remark))
+        if result.failed:
+            first = result.failed[0]
+            if not first.line:
+                place = first.uuid
+            elif first.attempts:
+                place = f"line {first.line}"
+            else:
+                place = ""  # the reason of a row that was never sent already names its line
+            reason = printable(f"{place}: {first.reason}" if place else first.reason)
+            warnings.warn(
+                f"{len(result.failed)} of {result.read} objects were not stored, first: {reason}. See result.failed",
+                stacklevel=4,
+            )
+        return result
+
+    def explain(self, error: BaseException) -> None:
+        """Attach the partial result as `error.result`, and add the counts of stored and failed rows to the message."""
+        self.queue.end_round()
+        tally = self.rows.tally
+        tally.read = self.queue.accepted + tally.failed + tally.skipped  # without the row that raised
+        result = self._result()
+        vars(error)["result"] = result
+        if self.rows.is_command or not (result.read or isinstance(error, WeaviateBaseError)):
+            return
+        counts = f"{result.stored} were stored, {len(result.failed)} were not"
+        text = f"The import stopped after {count_text(result.read)}: {counts}. See error.result.failed"
+        if isinstance(error, WeaviateBaseError):
+            extend_message(error, text)
+        else:  # KeyboardInterrupt, or an error of the iterable
+            error.add_note(text)
+
+    def _result(self) -> ImportResult:
+        tally = self.rows.final_tally()
+        seconds = time.monotonic() - self._started
+        stored = self.queue.accepted - tally.replaced
+        return ImportResult(
+            read=tally.read,
+            stored=stored,
+            failed=self.queue.failed,
+            seconds=seconds,
+            skipped=tally.skipped,
+            replaced=tally.replaced,
+            skipped_rows=tuple(tally.skipped_rows),
+            without_key=tally.without_key,
+            rows_without_key=tuple(tally.rows_without_key),
+        )

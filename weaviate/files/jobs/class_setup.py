@@ -1,0 +1,195 @@
+"""Creates the class and the properties for an import, in the cases where auto-schema would get them wrong."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import DEFAULT_VECTOR, release_numbers
+from weaviate._core.definitions import (
+    UNNAMED,
+    has_tenants,
+    section,
+    vectorizers,
+)
+from weaviate._server import catalog, schema_calls
+from weaviate._server.error_texts import is_name_taken, is_not_in_schema
+from weaviate.connect import operations
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.import_report import Note
+from weaviate.files.plan.row_reader import RowReader
+from weaviate.files.values.column_names import ALL_NAMED
+from weaviate.files.values.conversions import named_vectors
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.plan.import_plan import ImportPlan
+    from weaviate.files.sources.base_source import Part
+    from weaviate.types import JsonObject
+
+_NOT_ALLOWED_STATUSES = frozenset({403, 404, 405})
+
+
+def may_set_up(plan: ImportPlan) -> bool:
+    """Return True if `set_up` may have to create the class or a property."""
+    if plan.definition is None and (plan.classes or _vector_settings(plan)):
+        return True
+    return any(map(plan.needs_definition, plan.new_properties()))
+
+
+def are_all_invalid(plan: ImportPlan, parts: Iterable[Part]) -> bool:
+    """Return True if there are rows, and each of them fails before it is sent. Stops at the first valid row."""
+    reader = RowReader(plan)
+    has_rows = False
+    for part in parts:
+        for position in range(len(part.rows)):
+            if reader.may_be_valid(part, position):
+                return False
+            has_rows = True
+    return has_rows
+
+
+def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
+    """Create the class and the properties that an import needs, then update the plan with the server's definition.
+
+    Nothing is created if auto-schema would create the right schema. If auto-schema is off, the schema is changed only
+    in two cases: data types are detected (for an Excel file, or with `detect_types`), or the source is an export whose
+    class is missing. If the server does not permit the change, `say` gets a note and the import continues.
+    """
+    new = plan.new_properties()
+    definitions = {name: target.definition for name, target in new.items() if target.definition}
+    needed = {name: item for name, item in definitions.items() if plan.needs_definition(name)}
+    class_name = plan.request.class_name
+    vectors = _vector_settings(plan)
+    needs_class = plan.definition is None and (vectors or plan.classes)
+    if not (needed or needs_class):
+        return
+    is_requested = plan.detects or (plan.classes and plan.definition is None)
+    if not is_requested and (yield from _lacks_auto_schema(class_name, plan.request.tenant)):
+        plan.refused_index |= needed.keys() & set(plan.source.index)
+        plan.decide()
+        return
+    try:
+        if plan.definition is None:
+            inferred = yield from _inferred_class(plan, list(definitions.values()), vectors)
+            yield from _create_classes(plan, inferred, say)
+        yield from schema_calls.add_missing_properties(class_name, _unique(list(needed.values())))
+    except UnexpectedStatusCodeException as error:
+        is_optional = error.status_code == 422 and not is_requested
+        if error.status_code not in _NOT_ALLOWED_STATUSES and not is_optional:
+            raise
+        if plan.definition is not None:
+            plan.refused_index |= needed.keys() & set(plan.source.index)
+        say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
+    plan.use_class((yield from catalog.visible_class(class_name)))
+    plan.decide()
+
+
+def _inferred_class(plan: ImportPlan, properties: Sequence[JsonObject], vectors: JsonObject) -> Flow[JsonObject]:
+    """Return the definition of a new class with these properties and vector settings."""
+    inferred: JsonObject = {"class": plan.request.class_name, "properties": _unique(properties), **vectors}
+    if not vectors and UNNAMED in plan.vector_columns() | plan.request.given_vectors.by_name:
+        inferred |= yield from _vector_of_auto_schema()
+    if plan.request.tenant:
+        inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
+    return inferred
+
+
+def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
+    """Return True if auto-schema is off on the server. An import then must not create a schema from the data either.
+
+    No endpoint reports the setting, so this sends an object that can never be stored: it has a list of mixed types.
+    Auto-schema rejects the list before it creates anything. Without auto-schema, the error says instead that the class
+    or the property is missing. A batch request would report the missing class or property in both cases.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L82-L117
+    """
+    item: JsonObject = {"class": class_name, "properties": {"autoSchemaCheck": [True, ""]}}
+    if tenant:
+        item["tenant"] = tenant
+    response = yield operations.objects_create.build(body=item)
+    return response.status_code == 422 and is_not_in_schema(response.text)
+
+
+def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:
+    """Deduplicate property definitions whose names differ only in case. The first definition wins."""
+    found: dict[str, JsonObject] = {}
+    for item in properties:
+        found.setdefault(item["name"].lower(), item)
+    return list(found.values())
+
+
+def _vector_settings(plan: ImportPlan) -> JsonObject:
+    """Return the class settings for named vectors, which auto-schema does not create, or {} if the import has none."""
+    first = {vector: plan.columns[name].first for vector, name in plan.vector_columns().items()}
+    if is_mapping(first.get(UNNAMED)):
+        first |= first.pop(UNNAMED)
+    first |= named_vectors(first.pop(ALL_NAMED, None))
+    first |= plan.request.given_vectors.first()
+    named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
+    # An export has the vector `default` twice: under its name, and as the unnamed vector.
+    has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named
+    unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if has_unnamed else {}
+    return {"vectorConfig": named, **unnamed} if named else {}
+
+
+def _vector_of_auto_schema() -> Flow[JsonObject]:
+    """Return the class settings that auto-schema would choose for an unnamed vector.
+
+    Servers after 1.39.0 create a named vector `default`. Older servers need no settings.
+    """
+    meta = yield from catalog.read_meta()
+    if release_numbers(meta["version"]) > (1, 39, 0):
+        return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}}
+    return {}
+
+
+def _named_vector(first: Any) -> JsonObject:
+    """Return the settings of a named vector without a vectorizer. Its `first` value shows if it is a multi-vector."""
+    if isinstance(first, str):
+        is_multi = first.replace(" ", "").startswith("[[")
+    elif hasattr(first, "shape"):
+        is_multi = sum(size > 1 for size in first.shape) > 1
+    else:
+        is_multi = hasattr(first, "__getitem__") and any(hasattr(row, "__len__") for row in list(first)[:1])
+    settings = {"vectorIndexConfig": {"multivector": {"enabled": True}}} if is_multi else {}
+    return {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", **settings}
+
+
+def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note], None]) -> Flow[None]:
+    """Create the class of an import, and add the import's tenant.
+
+    If the source is an export with a schema, this creates the exported class and the missing classes that it refers to.
+    Otherwise, it creates the class `inferred`.
+    """
+
+    def report_adjustment(name: str, text: str) -> None:
+        say(Note(f"{name}: the server {text}"))
+
+    missing = list(plan.classes[:1])
+    for item in plan.classes[1:]:
+        found = yield from catalog.look_up_class(item["class"])
+        if not found.may_exist:
+            say(Note(f"{item['class']} is created too, without objects, because references lead to it"))
+            missing.append(item)
+    classes = (yield from schema_calls.fitted_classes(missing, report_adjustment)) if missing else [inferred]
+    for exported, item in zip(missing, classes, strict=False):
+        for module in vectorizers(item):
+            say(Note(f"{item['class']} gets the vectorizer {module} with the settings of the exported class"))
+        # Keep the exported deletion strategy, for replicas that are added later.
+        if strategy := section(exported, "replicationConfig").get("deletionStrategy"):
+            item.setdefault("replicationConfig", {"deletionStrategy": strategy})
+    yield from schema_calls.create_classes(classes, report_adjustment)
+    if tenant := plan.request.tenant:
+        for item in filter(has_tenants, classes):
+            yield from _add_tenant(item["class"], tenant)
+
+
+def _add_tenant(class_name: str, tenant: str) -> Flow[None]:
+    """Add a tenant to a class. It is not an error if the tenant exists."""
+    try:
+        yield from schema_calls.add_tenants(class_name, [(tenant, "HOT")])
+    except UnexpectedStatusCodeException as error:
+        if not is_name_taken(error.response.text):  # another program was faster
+            raise

@@ -1,0 +1,163 @@
+"""Matches the rows of an import with stored objects, to skip the rows or to reuse the objects' uuids."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import compress
+from typing import TYPE_CHECKING
+
+from weaviate._core.objects import ObjectContent, differences
+from weaviate._core.uuids import derived_uuid
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.import_report import CompactCounter, Note
+from weaviate.files.jobs.uuid_look_up import is_unanswerable
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.jobs.uuid_look_up import UuidLookUp
+    from weaviate.files.plan.row_reader import Destination, ReadPart
+    from weaviate.types import JsonObject
+
+
+class ExistingRows:
+    """Drops the rows whose uuid existed before the import started, for `if_exists="skip"`.
+
+    A row whose uuid was first stored by this import is kept, and replaces the earlier row as usual.
+    """
+
+    def __init__(self, look_up: UuidLookUp) -> None:
+        self._look_up = look_up
+        self._sent: dict[Destination, CompactCounter] = {}
+
+    def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
+        """Look up the uuids of the rows, and return the parts (chunks of rows) without the rows that already exist."""
+        wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
+        existing = yield from self._look_up.find(wanted)
+        for destination, found in existing.items():
+            if destination in self._sent:
+                uuids = list(found)
+                found.difference_update(compress(uuids, self._sent[destination].add(uuids, 0)))
+        return [
+            self._without_existing(read, existing[read.destination]) if read.destination in existing else read
+            for read in parts
+        ]
+
+    def _without_existing(self, read: ReadPart, existing: set[str]) -> ReadPart:
+        """Return a chunk of rows without the rows whose uuid is in `existing`.
+
+        The remaining uuids are recorded as sent.
+        """
+        kept = [uuid not in existing for _, uuid, _ in read.entries]
+        if not all(kept):
+            part = read.part
+            rows, lines, items = (list(compress(each, kept)) for each in (part.rows, part.lines, part.items))
+            entries = list(compress(read.entries, kept))
+            repeats = list(compress(read.repeats, kept))
+            originals = list(compress(part.originals, kept))
+            part = replace(part, rows=rows, lines=lines, items=items, originals=originals)
+            read = replace(read, part=part, entries=entries, repeats=repeats, numbers=[*compress(read.numbers, kept)])
+        if read.entries:
+            self._sent.setdefault(read.destination, CompactCounter()).add(_uuids(read))
+        return read
+
+
+def _uuids(read: ReadPart) -> list[str]:
+    return [uuid for _, uuid, _ in read.entries if uuid]
+
+
+# Reuse of the uuids that earlier releases gave to rows, so that a repeated import creates no duplicates.
+
+
+def note_on_unread(error: WeaviateBaseError) -> Note:
+    """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
+    risk = "rows that the class has under other uuids may be stored again"
+    if getattr(error, "status_code", None) == 403:
+        return Note(f"without the permission to read, {risk}")
+    return Note(f"{risk}, because a look-up failed: {error}")
+
+
+def repeat_uuid(uuid: str, earlier: int) -> str:
+    """Derive a separate uuid for a row with a duplicate `id`.
+
+    `uuid` is the uuid of the first row with that `id`, and `earlier` is the number of earlier rows that have it.
+    """
+    return derived_uuid(earlier + 1, f"{uuid}/")
+
+
+class OlderUuids:
+    """Finds objects that are stored under another uuid than their row gets today.
+
+    For example, an earlier release of this client may have derived a different uuid from the same row.
+    """
+
+    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
+        self._look_up = look_up
+        self._say = say
+        self._claimed = CompactCounter()
+        self._can_read = True
+
+    def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
+        """Change the uuid of each row, in place, to an older uuid under which its object is already stored.
+
+        Each item of `parts` is a chunk of rows, with the candidate uuids of these rows by position. A row is not
+        changed if an object is also stored under the row's current uuid.
+        """
+        rows = [(read, position, uuids) for read, older in parts for position, uuids in older.items()]
+        existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])
+        rows = [row for row in rows if not existing.isdisjoint(row[2])]
+        # If a row is there under today's uuid too, the other object may belong to another row.
+        current = yield from self.find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
+        for read, position, uuids in rows:
+            values, uuid, vector = read.entries[position]
+            if uuid not in current:
+                found = next((each for each in uuids if each in existing and self._claim(each, uuid)), uuid)
+                read.entries[position] = values, found, vector
+
+    def were_merged(self, destination: Destination, first_rows: Mapping[str, JsonObject]) -> Flow[bool]:
+        """Return True if rows with the same `id` were stored as one object, as version 0.3.0 did.
+
+        `first_rows` has the properties of the first row of some duplicate ids, by uuid. Later versions store the first
+        row under that uuid, and the second row under a separate uuid. So the rows were merged if no second uuid exists,
+        and a stored object differs from its first row.
+        """
+        seconds = {repeat_uuid(uuid, 1) for uuid in first_rows}
+        existing = yield from self.find([(destination, [*first_rows, *seconds])])
+        plan = destination.plan
+        if existing and existing.isdisjoint(seconds) and not plan.request.creates:
+            return True
+        names = {target.name for target in plan.property_targets().values()} - {*destination.reader.references}
+        if not existing.isdisjoint(seconds):
+            return False
+        for uuid in sorted(existing):
+            stored = yield from self._look_up.read(destination, uuid)
+            first = ObjectContent.of({"properties": first_rows[uuid]})
+            if stored and names & differences(first, ObjectContent.of(stored), plan.definition or {}):
+                return True
+        return False
+
+    def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
+        """Return the wanted uuids that exist.
+
+        If the server does not allow the lookup, report a note, and return an empty set from then on.
+        """
+        try:
+            found = yield from self._look_up.find(wanted if self._can_read else ())
+        except WeaviateBaseError as error:
+            if not is_unanswerable(error):
+                raise
+            self._can_read = False
+            self._say(note_on_unread(error))
+            return set()
+        return set[str]().union(*found.values())
+
+    def _claim(self, older: str, uuid: str) -> bool:
+        """Claim the uuid `older` for the row with `uuid`. Return False if a row with another uuid has claimed it.
+
+        Rows that an earlier release stored as one object may be separate objects now.
+        """
+        if self._claimed.add([older]) == [0]:
+            self._claimed.add([older + uuid])
+            return True
+        return self._claimed.add([older + uuid], 0) != [0]

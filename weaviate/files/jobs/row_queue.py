@@ -1,0 +1,295 @@
+"""Puts the rows of an import into the queue of a batch engine, and traces each failure back to its row."""
+
+from __future__ import annotations
+
+import pickle
+from array import array
+from dataclasses import replace
+from itertools import chain, islice
+from tempfile import SpooledTemporaryFile
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate._core.arguments import beacon_of
+from weaviate._core.definitions import ABOUT, omit
+from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
+from weaviate._core.objects import links_of
+from weaviate.batch.items import encode_object, encode_reference
+from weaviate.batch.payloads import item_of
+from weaviate.batch.results import FailedItem
+from weaviate.data.object_origin import mark_stored, warn_of_copy
+from weaviate.files.sources.base_source import ASSIGNED_ID, ROW_ERRORS
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate.batch.engine import Engine
+    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.files.plan.row_reader import Destination, ReadPart
+    from weaviate.types import JsonObject
+
+LINKED_ROWS = 2000
+"""A round ends, and its cross-references are sent, once this many rows have cross-references."""
+
+_MAX_FAILURES = 1000
+_SPOOLED_BYTES = 2**24
+
+
+class LinkedRow(NamedTuple):
+    """A row whose cross-references are sent separately, after its object.
+
+    `position` is its index in the round, and `key` is its class, tenant and uuid. Each of `links` is a property, a
+    target class and a target uuid.
+    """
+
+    position: int
+    key: tuple[str, str | None, str]
+    payload: bytes
+    links: list[tuple[str, str | None, str]]
+
+
+class RowQueue:
+    """Queues rows in rounds. Each round sends the objects first, and then their cross-references.
+
+    The server rejects an object that refers to an object that does not exist yet, but accepts the same reference on its
+    own. With tenants, the target must exist in both cases, so there is only one round.
+
+    If `on_failure` is given, it is called with each failed row instead of collecting the rows in `failed`. Memory then
+    does not grow with the number of failures.
+    """
+
+    def __init__(self, engine: Engine, rows: RowImport, on_failure: Callable[[FailedItem], None] | None) -> None:
+        self._engine = engine
+        self._rows = rows
+        self._on_failure = on_failure
+        self.failed: list[FailedItem] = []
+        self.accepted = 0
+        """The number of rows that the server stored in finished rounds, including rows that were replaced later."""
+        self._start_round()
+
+    def _start_round(self) -> None:
+        self._size = 0
+        self.linked = 0  # the number of rows with cross-references in the spool
+        self._references = 0
+        self._spooled_bytes = 0
+        self._linked_until = -1  # the position of the last row whose cross-references were queued
+        self._has_tenants = False
+        self._lines = array("I")
+        self._numbers: list[Sequence[int]] = []
+        self._latest: dict[tuple[str, str | None, str], int] = {}
+        self._spool: SpooledTemporaryFile[bytes] | None = None
+
+    @property
+    def is_full(self) -> bool:
+        """Return True if the queued rows should be completed now, by sending their references and counting results.
+
+        That is the case after `LINKED_ROWS` rows with cross-references. With `on_failure`, it is also the case after
+        `_MAX_FAILURES` failures. With tenants, the result is always False.
+        """
+        has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MAX_FAILURES
+        return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
+
+    @property
+    def uses_file(self) -> bool:
+        """Return True if the rows with cross-references have spilled from memory to a temporary file."""
+        return self._spooled_bytes > _SPOOLED_BYTES
+
+    def add(self, read: ReadPart) -> None:
+        """Encode and queue the objects of a chunk of rows. A row that is invalid or can't be encoded fails."""
+        destination = read.destination
+        part = read.part
+        name = destination.class_name
+        tenant = destination.tenant
+        as_message = self._engine.as_message
+        if part.lines:
+            self._lines.extend(part.lines)
+        numbers = read.numbers
+        last = self._numbers[-1] if self._numbers else None
+        if isinstance(numbers, range) and isinstance(last, range) and last.stop == numbers.start:
+            self._numbers[-1] = range(last.start, numbers.stop)  # so that memory grows only if rows are skipped
+        else:
+            self._numbers.append(numbers)
+        later = self._sent_later(destination) if destination.reader.references else ()
+        items = part.items
+        encoded: list[tuple[str, bytes, bool]] = []
+        for position, (values, uuid, vector) in enumerate(read.entries):
+            try:
+                if values.__class__ is not dict:
+                    raise values
+                links = links_of(values, later) if later else None
+                own = omit(values, *(link[0] for link in links)) if links else values
+                payload, plain = encode_object(own, name, uuid, vector, tenant, "properties", as_message=as_message)
+            except (*ROW_ERRORS, InterruptedError) as error:
+                self._queue(name, tenant, encoded)
+                self._fail_row(read, position, error)
+                continue
+            if later:
+                is_repeated = bool(read.repeats and read.repeats[position])
+                self._save_links(
+                    LinkedRow(self._size + len(encoded), (name, tenant, uuid), payload, links or []),
+                    is_repeated=is_repeated,
+                )
+            if items and items[position].__class__ is not dict:
+                if not destination.reader.uuids.has_key:
+                    warn_of_copy(items[position], tenant)
+                mark_stored(items[position], uuid, tenant)
+            encoded.append((uuid, payload, plain))
+        self._queue(name, tenant, encoded)
+
+    def _queue(self, name: str, tenant: str | None, encoded: list[tuple[str, bytes, bool]]) -> None:
+        """Pass the encoded objects to the engine's queue, and empty the list `encoded`."""
+        self._size += len(encoded)
+        if len(encoded) == 1:
+            uuid, payload, plain = encoded[0]
+            self._engine.queue.add("object", name, uuid, tenant, payload, None, plain)
+        else:
+            self._engine.queue.add_objects(name, tenant, encoded)
+        encoded.clear()
+
+    def _sent_later(self, destination: Destination) -> list[str]:
+        """Return the reference properties to send after the objects, because their targets may be later rows."""
+        source = destination.plan.source
+        references = destination.reader.references
+        if self._rows.is_command or source.classes:
+            return list(references)
+        own = (destination.plan.definition or {}).get("class")
+        return [name for name, classes in references.items() if own in classes and not source.is_stream]
+
+    def _save_links(self, row: LinkedRow, *, is_repeated: bool) -> None:
+        """Save a row's cross-references for the end of the round. `is_repeated` means an earlier row has its uuid."""
+        if is_repeated and self.linked:
+            self._latest[row.key] = row.position
+        if row.links:
+            self._spool = self._spool or SpooledTemporaryFile(_SPOOLED_BYTES)  # noqa: SIM115 - `end_round` closes it
+            self._spooled_bytes += self._spool.write(pickle.dumps(row))
+            self._has_tenants |= row.key[1] is not None
+            self.linked += 1
+
+    def _fail_row(self, read: ReadPart, position: int, error: Exception) -> None:
+        """Record a row as failed without sending it."""
+        failed = refused_row(read, position, error, is_command=self._rows.is_command)
+        self._engine.queue.add_failed(failed)
+        self._size += 1
+        if self._on_failure:
+            self._on_failure(failed)
+
+    def linked_rows(self) -> Iterator[list[LinkedRow]]:
+        """Yield the rows of this round that have cross-references, in lists of up to 100."""
+        spool = self._spool
+        if spool is not None:
+            spool.seek(0)
+            rows = (pickle.load(spool) for _ in range(self.linked))  # noqa: S301 - written by `_save_links`
+            while some := list(islice(rows, 100)):
+                yield some
+
+    def add_references(self, rows: list[LinkedRow]) -> None:
+        """Queue the cross-references of these rows.
+
+        Skips a row if its references were already queued, or if a later row has the same uuid.
+        """
+        for row in rows:
+            if row.position > self._linked_until and self._is_latest(row):
+                name, tenant, uuid = row.key
+                for link in row.links:
+                    target = link[1], link[2]
+                    payload = encode_reference(uuid, name, link[0], target, tenant, as_message=self._engine.as_message)
+                    self._engine.queue.add("reference", name, uuid, tenant, payload, target)
+                    self._references += 1
+                self._linked_until = row.position
+
+    def _is_latest(self, row: LinkedRow) -> bool:
+        """Return True if no later row of this round has the same uuid."""
+        return self._latest.get(row.key, row.position) == row.position
+
+    def end_round(self) -> None:
+        """Count the stored and the failed rows of this round, and start a new round.
+
+        Call this when all queued items have a result. A row fails if one of its cross-references failed.
+        """
+        queue = self._engine.queue
+        items = queue.failed()
+        stored = queue.snapshot().stored
+        queue.forget_finished()
+        refused = [item for item in items if isinstance(item.payload, dict)]
+        sent = {item.index: item for item in items if item.kind == "object" and isinstance(item.payload, bytes)}
+        references = [item for item in items if item.kind == "reference"]
+        self.accepted += stored - (self._references - len(references))
+        by_source = {(item.class_name, item.tenant, item.uuid): item for item in reversed(references)}
+        for rows in self.linked_rows():
+            for row in rows:
+                failure = sent.get(row.position) or self._lost_references(row, by_source.get(row.key))
+                if failure:
+                    self.accepted -= row.position not in sent
+                    sent[row.position] = replace(failure, kind="object", payload=_with_references(row))
+        placed = list(map(self._with_vector_names, self._with_source_positions(sent)))
+        self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
+        if self._spool:
+            self._spool.close()
+        self._start_round()
+        if self._on_failure is None:
+            self.failed += sorted(refused + placed, key=lambda item: item.index)
+        else:
+            for item in placed:
+                self._on_failure(item)
+
+    def _with_source_positions(self, failures: dict[int, FailedItem]) -> list[FailedItem]:
+        """Return failures, given by their position in the round, with the index and the line of their source row."""
+        numbers = array("Q", chain.from_iterable(self._numbers if failures else ()))
+        return [
+            replace(item, index=numbers[position], line=self._lines[position] if self._lines else None)
+            for position, item in sorted(failures.items())
+        ]
+
+    def _with_vector_names(self, item: FailedItem) -> FailedItem:
+        """Return a failure with advice and the names of the class's vectors, if its reason is about these names."""
+        if not is_about_vector_names(item.reason):
+            return item
+        main = self._rows.main
+        names = describe_vectors(main.plan.definition if item.class_name == main.class_name else None)
+        return replace(item, reason=f"{with_advice(item.reason)}. {names}".rstrip(". "))
+
+    def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
+        """Return a failure for a stored row whose cross-references failed or were never sent, or else None.
+
+        `failure` is the first failed reference of the row, if there is one.
+        """
+        if not self._is_latest(row):
+            return None
+        if failure:
+            return replace(failure, reason=f"stored without a reference: {failure.reason}", stored=None)
+        if row.position <= self._linked_until:
+            return None
+        name, tenant, uuid = row.key
+        reason = "stored without its references, because the import ended"
+        return FailedItem("object", name, uuid, tenant, row.payload, reason, None, 1, None, row.position)
+
+
+def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: bool) -> FailedItem:
+    """Return the `FailedItem` for a row that can't be sent. Its payload has the row as the source gave it."""
+    destination = read.destination
+    part = read.part
+    uuid = read.entries[position][1]
+    index = read.numbers[position]
+    line = part.lines[position] if part.lines else None
+    given = part.items[position] if part.items else destination.reader.readable(part.original_row(position))
+    if not is_command:
+        kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__
+        place = f"line {line}: " if line else ""
+        reason = f"objects[{index}] can't be sent: {kind}: {place}{error}"
+    else:
+        reason = str(error)
+        if is_object(given):
+            about: JsonObject = given[ABOUT] if is_object(given.get(ABOUT)) else {}
+            assigned = {ASSIGNED_ID: uuid} if uuid and (destination.renumbers or index in read.empty_keys) else {}
+            given = given | {ABOUT: about | assigned | {"error": reason}}
+    name = destination.class_name
+    payload = {"class": destination.class_name, "properties": given}
+    return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
+
+
+def _with_references(row: LinkedRow) -> JsonObject:
+    """Decode the object of a row, and put its cross-references back into its properties."""
+    item = item_of(row.payload, "object")
+    for name, class_name, uuid in row.links:
+        item["properties"].setdefault(name, []).append({"beacon": beacon_of(uuid, class_name)})
+    return item

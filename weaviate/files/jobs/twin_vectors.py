@@ -1,0 +1,127 @@
+"""Prevents an edited export from storing an old embedding with a changed text.
+
+If the only vector of a class is named `default`, an export has it in two columns: `vectors.default` and its twin
+`vector`. A program that drops only the first column wants new embeddings. But v3 programs also pass their own vectors
+as `vector`. Only a comparison with the stored object distinguishes the two cases.
+"""
+
+from __future__ import annotations
+
+from array import array
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import DEFAULT_VECTOR, get_vector
+from weaviate._core.definitions import UNNAMED, has_only_default_vector, section, vectorizers
+from weaviate._core.objects import vectors_of
+from weaviate._core.uuids import is_uuid
+from weaviate._server.objects import Pager
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.import_report import Note
+from weaviate.files.jobs.kept_vectors import KeptVectors
+from weaviate.files.sources.base_source import ROW_ERRORS
+from weaviate.files.values.column_names import UUID_COLUMN
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.jobs.uuid_look_up import UuidLookUp
+    from weaviate.files.plan.row_reader import Destination, ReadPart
+    from weaviate.types import JsonObject
+
+_PAGE_SIZE = 500
+
+_MAX_MISMATCHES = 100
+"""Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""
+
+
+class TwinVectors:
+    """Drops a row's `vector` if it equals the stored vector but the text changes, so that the server vectorizes."""
+
+    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
+        self._look_up = look_up
+        self._say = say
+        self._equal = self._different = 0
+        self._can_read = True
+
+    def may_be_in(self, read: ReadPart) -> bool:
+        """Return True if a chunk of rows may have an outdated `vector`, so that `drop_outdated` must check it."""
+        return any(True for _ in self._positions(read))
+
+    def _positions(self, read: ReadPart) -> Iterator[int]:
+        """Yield the positions of the rows whose `vector` would replace a `default` vector computed by a vectorizer."""
+        plan = read.destination.plan
+        reader = read.destination.reader
+        is_implicit = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.uuids.has_key
+        may_be_export = self._can_read and (self._equal or self._different < _MAX_MISMATCHES)
+        if not (is_implicit and may_be_export):
+            return
+        if has_only_default_vector(plan.definition) and vectorizers(plan.definition or {}):
+            yield from (place for place, entry in enumerate(read.entries) if not _lacks_twin(entry[2]))
+
+    def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
+        """Read the rows' stored objects, and remove each row's vector if it is the old embedding of a changed text.
+
+        If rows look like an export but can't be compared, the user gets a note.
+        """
+        rows = [(read, position) for read in parts for position in self._positions(read)]
+        for destination in dict.fromkeys(read.destination for read, _ in rows):
+            own = [(read, position) for read, position in rows if read.destination is destination]
+            stored = yield from self._read(destination, [read.entries[position][1] for read, position in own])
+            vectors = KeptVectors(destination.class_name, destination.plan.definition)
+            for read, position in own:
+                if found := stored.get(read.entries[position][1]):
+                    with suppress(*ROW_ERRORS):  # the row fails when it is sent
+                        self._compare(read, position, found, vectors)
+                elif (key := destination.plan.columns.get(UUID_COLUMN)) and is_uuid(key.first):
+                    self._say_unknown()
+
+    def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
+        """Return the stored objects with their vectors, by uuid.
+
+        Returns {} without a request if the destination can have no objects yet, or if the import has
+        `if_exists="skip"`. Also returns {} if the user lacks the permission to read, and then gives the user a note.
+        """
+        if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
+            return {}
+        try:
+            found = yield from self._look_up.find([(destination, uuids)])
+            pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE)
+            objects = yield from pager.listed(sorted(found[destination]), "vector")
+            return {item["id"]: item for item in objects}
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 403:
+                raise
+            self._can_read = False
+            self._say_unknown()
+            return {}
+
+    def _compare(self, read: ReadPart, position: int, stored: JsonObject, vectors: KeptVectors) -> None:
+        """Remove the vector of one row if it equals the stored vector and the row changes a source property."""
+        values, uuid, vector = read.entries[position]
+        old = vectors_of(stored).get(DEFAULT_VECTOR)
+        if old is None or array("f", old) != array("f", get_vector(vector)):
+            self._different += old is not None
+            return
+        self._equal += 1
+        removed = list(section(stored, "properties"))
+        if read.destination.plan.request.patches:
+            removed = read.removed_properties(position)
+        if vectors.changes_source(dict.fromkeys(removed) | values, stored):
+            read.entries[position] = values, uuid, None
+            text = "vector has the old embeddings of texts that change, so these are embedded again. To store it anyway"
+            self._say(Note(text, "vector", "vector"))
+
+    def _say_unknown(self) -> None:
+        text = (
+            f"vector is stored as the vector {DEFAULT_VECTOR}, so these texts are not embedded. "
+            "If you have changed the texts of an export, drop that column too. Otherwise, name it"
+        )
+        self._say(Note(text, "vector", "vector"))
+
+
+def _lacks_twin(vector: Any) -> bool:
+    """Return True if a row has no unnamed vector: it has either no vector or named vectors."""
+    return vector is None or is_mapping(vector)

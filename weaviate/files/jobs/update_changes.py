@@ -1,0 +1,336 @@
+"""Converts the rows of `batch.update_objects` to patches, and applies the patches.
+
+Rows are read as in an import, with these differences:
+
+* None removes a property. An empty cell of a table, and the text that `null=` names, leave the property unchanged.
+* An unset field of a pydantic model and an unchanged field of a typed object also leave the property unchanged.
+* The key column is written to an existing object only if the class has a property for it. If the rows have an `id`
+  column in addition to the key column, that `id` is never written to an existing object.
+* `sourceId` is written only if the class has that property, or if the update creates the class.
+* A property that the class lacks is reported. For a typed class or with `validation="schema"`, the row fails.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, omit, properties_by_name, section
+from weaviate._core.hints import did_you_mean
+from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
+from weaviate._server.catalog import ClassNotLoadedError
+from weaviate._server.error_texts import EXISTS, is_tenant_missing
+from weaviate.connect import operations
+from weaviate.connect.encoding import encode_json
+from weaviate.connect.operations import expect
+from weaviate.data import object_origin, objects
+from weaviate.data.user_models import check_required, is_pydantic, model_properties
+from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
+from weaviate.files.import_report import Note
+from weaviate.files.jobs.kept_vectors import KeptVectors
+from weaviate.files.sources.base_source import ROW_ERRORS
+from weaviate.files.sources.object_source import detached
+from weaviate.files.values.column_names import ALL_NAMED
+from weaviate.files.values.conversions import named_vectors
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from weaviate.classes.record import Model
+    from weaviate.connect.flow import Flow
+    from weaviate.exceptions import HasStatusAndBody
+    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.files.jobs.uuid_look_up import UuidLookUp
+    from weaviate.files.plan.row_reader import ReadPart
+    from weaviate.types import JsonObject
+
+
+class Change(NamedTuple):
+    """The patch for one object, and the references to replace.
+
+    `number` is the zero-based index of the row or match. `creation` is the body that an upsert sends if the object does
+    not exist. `error` is set if the row in `body` can't be sent.
+    """
+
+    number: int
+    body: JsonObject
+    references: Mapping[str, list[JsonObject]]
+    typed: Model | None = None
+    creation: JsonObject | None = None
+    error: Exception | None = None
+    line: int | None = None
+    size: int = 0
+
+    @property
+    def is_empty(self) -> bool:
+        """True if there is nothing to change."""
+        return not (self.body["properties"] or self.references or "vector" in self.body or "vectors" in self.body)
+
+    @property
+    def whole_body(self) -> JsonObject:
+        """The body with the references added to its properties."""
+        return {**self.body, "properties": {**self.body["properties"], **self.references}}
+
+
+class Changes:
+    """Builds a `Change` for each row of an update, and applies changes to the server.
+
+    `rows` must already be started. `tenant` is the tenant that was passed to `update_objects`, not the client's default
+    tenant. `level` is the consistency level.
+    """
+
+    def __init__(self, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp) -> None:
+        self._request = rows.request
+        self._tenant = tenant
+        self._level = level
+        self._look_up = look_up if rows.main.may_have_objects else None
+        self._plan = rows.main.plan
+        self._say = rows.say
+        self._definition = definition = self._plan.definition
+        self._known = properties_by_name(definition or {})
+        is_hidden = definition is None and rows.main.may_have_objects
+        visible_definition = None if is_hidden else (definition or {"properties": []})
+        self.vectors = KeptVectors(rows.request.class_name, visible_definition)
+
+    def of_part(self, read: ReadPart) -> list[Change]:
+        """Return a change for each row. The change for an invalid row has `error` set."""
+        part = read.part
+        found: list[Change] = []
+        for position, number in enumerate(read.numbers):
+            item = part.items[position] if part.items else part.rows[position]
+            try:
+                change = self._of_row(read, position, item)
+            except (*ROW_ERRORS, InterruptedError) as error:
+                given = item if part.items else read.destination.reader.readable(item)
+                place = {"class": self._request.class_name, "id": read.entries[position][1]}
+                body = place | {"tenant": self._request.tenant, "properties": given}
+                change = Change(number, body, {}, error=error)
+            found.append(change._replace(line=part.lines[position]) if part.lines else change)
+        return found
+
+    def for_matches(self, read: ReadPart) -> Change:
+        """Return the change that all matches of a filter share. `read` has the new values as its only row.
+
+        A value that can't be converted to its property's type is sent unchanged, because existing programs expect the
+        server's error for it in `result.failed`. A note says why it can't be converted.
+        """
+        (row,) = read.part.rows
+        reader = read.destination.reader
+        as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
+        if as_given:
+            if isinstance(error := read.entries[0][0], ValueError):
+                self._say(Note(str(error)))
+            ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
+            if not isinstance(values, Exception):
+                values |= {reader.properties.get(name) or name: row[name] for name in as_given}
+                read = replace(read, entries=[(values, uuid, vector)])
+        (change,) = self.of_part(read)
+        return change
+
+    def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
+        """Return the change for the row at `position` in `read`. Raise if the row is invalid."""
+        request = self._request
+        number = read.numbers[position]
+        values, uuid, vector = read.entries[position]
+        tenant = object_origin.tenant_of(self._tenant, request.tenant, item)
+        tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
+        typed = objects.typed_object(item)
+        has_key = typed is None or callable(request.uuid) or request.finds_by_key(typed)
+        if isinstance(values, Exception) and has_key:
+            raise values
+        if typed:
+            key_uuid = uuid if has_key else None
+            body, references = objects.update_body(typed, request.class_name, key_uuid, vector, tenant)
+            change = Change(number, self._without_null_texts(body), references, typed)
+            self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
+            check_required(body["properties"], typed, request.given_class, is_update=True)
+            return change
+        values = detached(values)
+        references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
+        creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
+        properties, vectors = self._patch_values(read, position, item, creation)
+        self._check_names(properties, is_closed=self._plan.is_closed)
+        check_required(properties, item, request.given_class, is_update=True)
+        if self._plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
+            self._check_names(creation["properties"], is_closed=False)
+        if self._definition is not None and "vector" in properties.keys() - self._known.keys():
+            raise TypeError(f"vector must be a list of numbers or an array, {properties['vector']!r:.80} was given")
+        body = omit(creation, "vector", "vectors") | {
+            "properties": omit(properties, *references),
+            **vector_fields(vectors),
+        }
+        replaced_references = {name: references[name] for name in references if name in properties}
+        return Change(number, body, replaced_references, creation=creation)
+
+    def _patch_values(
+        self, read: ReadPart, position: int, item: Any, creation: JsonObject
+    ) -> tuple[JsonObject, JsonObject]:
+        """Return the properties and the vectors that a row writes to an existing object.
+
+        `creation` is the body that would create the object. It may have more values, such as a model's defaults.
+        """
+        reader = read.destination.reader
+        row: JsonObject = read.part.rows[position]
+        unset: set[str] = set()
+        if self._request.creates and is_pydantic(item):
+            given = model_properties(item, self._request.given_class, only_given=True)
+            unset = {name for name in row if name not in given and name.partition(".")[0] not in given}
+        places = {name: place for name, place in reader.properties.items() if place and name in row}
+        removed = dict.fromkeys(read.removed_properties(position))
+        plan = read.destination.plan
+        keys = (name for name in places if plan.columns[name].is_key)
+        only_created = {name for name in keys if places[name] not in self._known or plan.names.is_spare_id(name)}
+        skipped = [place for name, place in places.items() if name in unset or name in only_created]
+        properties = omit(removed | creation["properties"], *skipped)
+        # A row from a query result has the vectorizer's vector for the old text. That stale vector is not sent back.
+        echoed = {*self.vectors.computed} if ABOUT in row else set[str]()
+        if echoed and has_only_default_vector(self._definition):
+            echoed.add(UNNAMED)
+        left_out: list[str] = []
+        for name, column in reader.vector_columns.items():
+            if column in unset or (name in echoed and column.startswith(ABOUT)):
+                left_out += named_vectors(row[column]) if name == ALL_NAMED else [name]
+        return properties, omit(vectors_of(creation), *left_out)
+
+    def _without_null_texts(self, body: JsonObject) -> JsonObject:
+        """Return a body without the values that `null=` names. Typed objects need this: they are not read as rows."""
+        is_null = self._plan.edits.is_null
+        return body | {"properties": {name: value for name, value in body["properties"].items() if not is_null(value)}}
+
+    def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
+        """Return True if a value is a list of cross-references.
+
+        The server appends the references in a patch. The client sends them separately and replaces the stored
+        references, so that an update is idempotent.
+        """
+        if name in read.destination.plan.properties:
+            return name in read.destination.reader.references and is_list_or_tuple(value)
+        return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
+
+    def _check_names(self, properties: JsonObject, *, is_closed: bool) -> None:
+        """Report properties that the class lacks, because auto-schema would add a misspelled name permanently.
+
+        With `is_closed`, an unknown top-level property raises `ValueError` instead. An unknown nested property raises
+        only if `validation="schema"` is set in addition.
+        """
+        if self._definition is None or self._plan.creates_class:
+            return
+        for path, known in _unknown_names(properties, self._known):
+            is_nested = "." in path
+            if path in self._plan.inferred and not self._plan.is_closed:
+                continue  # the plan's notes have already reported this property
+            hint = did_you_mean(path.rpartition(".")[2], known) or "."
+            problem = f"{self._request.class_name} has no property {path!r}{hint}"
+            if is_closed and (self._request.is_strict or not is_nested):
+                raise ValueError(f"{problem} Correct the name, leave the field out, or add the property to the class")
+            self._say(Note(f"{problem} The server adds what is missing"))
+
+    def _creation(self, change: Change) -> JsonObject:
+        """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
+        body = self._without_null_texts(_creation_body(change))
+        check_required(body["properties"], change.typed, self._request.given_class)
+        if self._request.is_strict:
+            self._check_names(body["properties"], is_closed=True)
+        return body
+
+    def apply(self, change: Change) -> Flow[bool]:
+        """Patch an object, or create it in an upsert. Return True if it was created. The operation is idempotent."""
+        try:
+            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
+        except UnexpectedStatusCodeException as error:
+            if not (self._request.creates and (error.status_code == 404 or is_tenant_missing(str(error)))):
+                raise
+            yield from self._check_missing(change.body, error.response)
+        else:
+            return False
+        try:
+            yield from objects.create_object(self._creation(change), self._level, change.typed)
+        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
+            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
+            return False
+        return True
+
+    def check(self, change: Change) -> Flow[bool]:
+        """Do a dry run of `apply`: return True if an upsert would create the object, and False if the object exists.
+
+        Raises the errors that can be detected without a write, for example if the object is missing without `upsert`.
+        """
+        body = change.body
+        encode_json(change.whole_body, "changes")
+        response = yield operations.objects_class_head.build(
+            body["class"], body["id"], consistency_level=self._level, tenant=body.get("tenant")
+        )
+        creates_tenants = section(self._definition or {}, "multiTenancyConfig").get("autoTenantCreation")
+        is_missing = response.status_code == 404 or bool(
+            response.status_code == 422 and creates_tenants and "tenant" in body
+        )
+        if is_missing and self._request.creates:
+            yield from self._check_missing(body, response)
+            self._creation(change)
+        else:
+            expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", *EXISTS)
+        return is_missing
+
+    def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:
+        """Raise `ClassNotLoadedError` if the server returned 404 for an object that does exist.
+
+        A node that is starting can return such a 404. It would also let the upsert overwrite the existing object.
+        """
+        if response.status_code != 404 or not self._look_up:
+            return
+        exists = yield from self._look_up.exists_after_all(body["class"], body.get("tenant"), body["id"])
+        if exists:
+            raise ClassNotLoadedError.of(body["class"], response)
+
+
+def _unknown_names(
+    values: Mapping[str, Any], known: Mapping[str, JsonObject], prefix: str = ""
+) -> Iterator[tuple[str, list[str]]]:
+    """Yield the path of each value that has no property in `known`, and the valid names at that level of nesting.
+
+    An unknown key of a nested object is skipped if its value is None. `prefix` is the path of the enclosing nested
+    object, such as "address.".
+    """
+    for name, value in values.items():
+        if name not in known:
+            if value is not None or not prefix:
+                yield f"{prefix}{name}", list(known)
+        elif nested := properties_by_name(known[name]):
+            for item in filter(is_mapping, value if is_list_or_tuple(value) else [value]):
+                yield from _unknown_names(item, nested, f"{prefix}{name}.")
+
+
+def _creation_body(change: Change) -> JsonObject:
+    """Return the body that creates the object. For a typed object, it has all properties, changed or not."""
+    body = change.creation or change.body
+    if change.typed is None:
+        return body
+    from weaviate.classes.record import additional_of
+
+    whole = objects.replacement_body(change.typed, body["class"], body["id"], None, body.get("tenant"))
+    properties = {name: value for name, value in whole["properties"].items() if value is not None}
+    vectors = vectors_of(additional_of(change.typed)) | vectors_of(body)
+    return whole | {"properties": properties} | vector_fields(vectors)
+
+
+def _plain_vector(vector: Any) -> Any:
+    """Return a copy of a vector, or of a dict of named vectors, in a format that single-object writes accept."""
+    if is_mapping(vector):
+        return {name: _plain_vector(each) for name, each in vector.items() if each is not None} or None
+    return vector.tolist() if isinstance(vector, ColumnVector) else detached(vector)
+
+
+def _beacons(name: str, items: Any) -> list[JsonObject]:
+    """Return references as `{"beacon": ...}` dicts, or raise `ValueError` if an item is not a beacon.
+
+    This check runs before the patch is sent, so an invalid reference leaves the whole object unchanged.
+    """
+    beacons = [item.get("beacon") if is_mapping(item) else item for item in items]
+    for item, beacon in zip(items, beacons, strict=True):
+        if not isinstance(beacon, str) or "://" not in beacon:
+            raise ValueError(
+                f'the reference {item!r:.80} in {name} is not a beacon: give "weaviate://localhost/CLASS/UUID", '
+                "or leave the property out to keep its references"
+            )
+    return [{"beacon": beacon} for beacon in beacons]

@@ -1,0 +1,139 @@
+"""Checks that the options of an import or update fit its source, so that no option is ignored silently.
+
+An option for another format is accepted, such as `separator` for a Parquet file, because programs pass the same options
+for files of several formats. It gets a note if it could have changed the result.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate.files.import_report import FileError, Note
+from weaviate.files.values.column_names import name_key
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from weaviate.files.plan.import_plan import ImportPlan
+
+
+def check_options_apply(plan: ImportPlan) -> list[Note]:
+    """Raise `FileError` for an option that the source can't follow. Call this before the first row is written.
+
+    Returns notes for the cases that may be intended, such as a named key that no dict has had so far.
+    """
+    source = plan.source
+    if source.has_failed_rows:  # failed rows are imported with the options of their first file
+        return []
+    if source.has_cells:
+        return _notes_on_header(plan)
+    _check_key_and_vector_paths(plan)
+    return _check_named_columns(plan) + _notes_on_unused_options(plan) + _notes_on_detect_types(plan)
+
+
+def _notes_on_header(plan: ImportPlan) -> list[Note]:
+    """Return a note if the first row of a CSV or Excel file has a name of `columns`, and so looks like a header.
+
+    A misspelled name in `columns` makes the import assume that the file has no header.
+    """
+    names = plan.request.options.get("columns") or ()
+    first_cells = [str(column.first) for column in plan.columns.values() if column.first is not None]
+    if set(map(name_key, names)).isdisjoint(map(name_key, first_cells)):
+        return []
+    unknown = [repr(name) for name in names if name_key(name) not in map(name_key, first_cells)]
+    cause = f", because it lacks {', '.join(unknown)}" if unknown else ""
+    text = (
+        f"the line with {', '.join(first_cells)} looks like a header, but it is imported as a row{cause}. To choose "
+        "from a header, give only names that it has. To replace a header with the names in columns, skip it"
+    )
+    return [Note(text, "skip_lines", (plan.request.options.get("skip_lines") or 0) + 1)]
+
+
+def _notes_on_unused_options(plan: ImportPlan) -> list[Note]:
+    """Return notes on `skip_lines` and `rows_key` if the source has no use for them, but the user may think so."""
+    options = plan.request.options
+    notes: list[Note] = []
+    if lines := options.get("skip_lines"):
+        notes.append(Note(f"no row is skipped, because skip_lines={lines} is only for CSV and Excel files"))
+    rows_key = options.get("rows_key")
+    column = plan.columns.get(rows_key.partition(".")[0]) if rows_key and not plan.source.reads_rows_key else None
+    if column and (is_mapping(column.first) or is_list_or_tuple(column.first)):
+        notes.append(
+            Note(f"rows_key={rows_key!r} is ignored, because it is only for JSON files: pass those rows instead")
+        )
+    return notes
+
+
+def _notes_on_detect_types(plan: ImportPlan) -> list[Note]:
+    """Return a note for each new text property to which `detect_types` would give another type in a CSV file.
+
+    This is not an error, because it is a documented rule that values keep the types of their source.
+    """
+    notes: list[Note] = []
+    for name, target in plan.new_properties().items():
+        column = plan.columns[name]
+        if column.detection is None or target.data_type != "text" or target.name in plan.properties:
+            continue
+        detected = column.detection.data_type(plan.request.options.get("decimal") or ".")
+        if detected != "text":
+            text = (
+                f"{name} is stored as text, because types are detected only in CSV and Excel files. "
+                f"To convert strings such as {column.first!r}, create the property as {detected} first"
+            )
+            notes.append(Note(text))
+    return notes
+
+
+def _check_key_and_vector_paths(plan: ImportPlan) -> None:
+    """Raise if a table has no nested value at the path that `uuid` or `vector` names."""
+    for option, name in plan.names.named_columns():
+        if plan.source.names and name in plan.edits.paths and name not in plan.edits.found_paths:
+            raise FileError(_describe_missing(plan, option, name))
+
+
+def _check_named_columns(plan: ImportPlan) -> list[Note]:
+    """Raise for a name in `columns` or `rename` that a file or table lacks. For other sources, return notes."""
+    source = plan.source
+    roles = plan.request.roles
+    present = _present_columns(plan)
+    known = {name_key(spelling) for name in present for spelling in (name, plan.names.property_of(name) or name)}
+    # A block of a Ray dataset may lack columns that other blocks have.
+    has_all_columns = (source.is_file or bool(source.names)) and source.counter is None
+    notes: list[Note] = []
+
+    selected = roles.selected or ()
+    unknown = [name for name in selected if name_key(roles.in_python.get(name, name)) not in known]
+    unknown = [name for name in unknown if name not in present and not plan.edits.has_path_into(name)]
+    if unknown and any(map(plan.is_unselected, present)):
+        selects_nothing = len(unknown) == len(selected)
+        # Later rows of a stream may have the columns. But an import would first replace objects with empty ones.
+        may_go_on = source.is_cut and plan.request.patches
+        if has_all_columns or (selects_nothing and not may_go_on):
+            raise FileError(_describe_missing(plan, "columns", unknown[0]))
+    notes += [Note(_describe_missing(plan, "columns", name)) for name in unknown]
+
+    for name in (*roles.renamed, *roles.dropped):
+        is_present = name in present or (source.is_file and name_key(name) in known)
+        if is_present or plan.edits.has_path_into(name):
+            continue
+        if has_all_columns and (source.is_file or name in roles.dropped):
+            raise FileError(_describe_missing(plan, "rename", name))
+        notes.append(Note(_describe_missing(plan, "rename", name)))
+    return notes
+
+
+def _present_columns(plan: ImportPlan) -> list[str]:
+    """Return the columns that the source has. The plan of a table also has columns for paths that lead nowhere."""
+    edits = plan.edits
+    unfound = set(edits.paths) - edits.found_paths if plan.source.names else set[str]()
+    return [name for name in plan.columns if name not in unfound]
+
+
+def _describe_missing(plan: ImportPlan, option: str, name: str) -> str:
+    """Return the message for an option that names a missing column. It lists the names that could be meant."""
+    names = _present_columns(plan)
+    for column in list(names):
+        first = plan.columns[column].first
+        if is_mapping(first) and str(name).startswith(f"{column}."):
+            names += [f"{column}.{key}" for key in first]
+    rows = "the first rows have" if plan.source.is_cut else "the rows have"
+    return f"{option}: {rows} no column {name!r}, they have {', '.join(names)}"

@@ -1,0 +1,167 @@
+"""Builds the notes that tell the user about the decisions of an import or update, and the options that change them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import NAMED_VECTOR, omit
+from weaviate._core.objects import Base64
+from weaviate.files.import_report import Note
+from weaviate.files.plan.import_plan import is_named_vectors, is_vector
+from weaviate.files.values.column_names import KEPT_ID, renaming_notes
+from weaviate.files.values.conversions import DATABASE_NULL, shortened
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from weaviate.files.plan.import_plan import ImportPlan, Target
+
+
+def notes_of(plan: ImportPlan) -> list[Note]:
+    """Return the notes on a plan that are logged before the first row is stored, such as renamed columns."""
+    kept = plan.property_targets()
+    key = plan.names.uuid or ""
+    # A key that the user has named, and that is stored under its own name, is no surprise.
+    is_key_expected = bool(plan.request.uuid) and key in kept and kept[key].name != KEPT_ID
+    properties = {name: target.name for name, target in kept.items() if name != key or is_key_expected}
+    properties = omit(properties, *plan.request.roles.in_python, *plan.edits.found_paths)
+
+    notes = [*plan.source.notes, *renaming_notes(properties), *notes_on_index(plan)]
+    if plan.derives_uuids and key in kept and not is_key_expected:
+        notes.append(_note_on_derived_uuids(plan, key, kept[key]))
+    elif plan.derives_uuids and plan.request.creates and key not in kept and not plan.names.is_excluded(key):
+        text = f"{key} gives the uuids, but is not stored. To keep it, add the property {plan.names.property_of(key)}"
+        notes.append(Note(f"{text} to {plan.request.class_name}"))
+    notes += _notes_on_left_out_columns(plan)
+    notes += plan.decimals.notes.values()
+    hashes = [name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes]
+    notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
+
+    new = plan.new_properties()
+    has_vectors = plan.request.vector is not None or bool(plan.vector_columns())
+    for name, target in new.items():
+        if note := _note_on_new_property(plan, name, target, has_vectors=has_vectors):
+            notes.append(note)
+    notes += _notes_on_nulls(plan, kept)
+    notes += _notes_on_bytes(plan, kept)
+    reports_new_properties = not plan.is_closed if plan.request.patches else plan.source.is_file
+    if reports_new_properties:
+        notes += _notes_on_types(plan, new)
+    return notes
+
+
+def _note_on_derived_uuids(plan: ImportPlan, key: str, target: Target) -> Note:
+    """Return the note that uuids are derived from the column `key`, and what happens to rows with the same key."""
+    text = f"{key} has no uuids: they are derived from its values, which are stored as {target.name}"
+    if plan.request.uuid or plan.merges_rows:
+        return Note(f"{text}. Rows with the same {key} are one object")
+    return Note(f"{text}. To make rows with the same {key} one object", "uuid", key)
+
+
+def _notes_on_left_out_columns(plan: ImportPlan) -> list[Note]:
+    """Return notes on columns that are left out unasked: row numbers of pandas, and an export's duplicate vector."""
+    notes: list[Note] = []
+    for name, column in plan.columns.items():
+        if plan.names.is_excluded(name):
+            continue
+        if plan.is_left_out(name) and column.first is not None:
+            text = f"{name} is the index of pandas, which is left out. To keep it"
+            notes.append(Note(text, "rename", {name: "name"}))
+        elif plan.is_twin(name) and NAMED_VECTOR + DEFAULT_VECTOR not in plan.columns:
+            text = f"{name} is left out, because exports have the vector {DEFAULT_VECTOR} there. To keep it"
+            notes.append(Note(text, "rename", {name: "name"}))
+    return notes
+
+
+def notes_on_index(plan: ImportPlan) -> list[Note]:
+    """Return a note for each level of a dataframe's index that is left out because the class can't store it."""
+    names = sorted(plan.refused_index)
+    return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
+
+
+def _note_on_new_property(plan: ImportPlan, name: str, target: Target, *, has_vectors: bool) -> Note | None:
+    """Return a note if the column of a new property may not be stored as the user expects, and otherwise None.
+
+    Examples are numbers that are stored as text, and a column `embedding` that is not used as the vector.
+    `has_vectors`: True if the import already takes vectors from a column or a function.
+    """
+    column = plan.columns[name]
+    if column.values and column.values.has_long_integers and name != plan.names.uuid:
+        return Note(f"{name}: stored as text, because servers round numbers above 2^53")
+    if column.values and column.values.needs_strings and name != plan.names.uuid:
+        return _note_on_mixed_types(name, column.some_strings)
+    if target.name in plan.properties:
+        return None
+    if target.data_type == "number" and plan.source.separator == "," == plan.decimals.of(name):
+        note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
+        return None if plan.request.options.get("decimal") else note
+    if name == "vectors" and not has_vectors and is_named_vectors(column.first):
+        return Note(f"{name} is stored as a property. If it has named vectors", "vector", name)
+    is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
+    if is_like_vector and not has_vectors and column.first is not None and is_vector(column.first):
+        return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
+    if column.cells and plan.detects and target.data_type == "text":
+        return column.cells.advice(column.first)
+    return None
+
+
+def _note_on_mixed_types(name: str, strings: Collection[str]) -> Note:
+    """Return the note that a column becomes text. If one string is the only cause, it probably means "no value"."""
+    text = f"{name} has values of several types, which are stored as text"
+    if len(strings) != 1:
+        return Note(text)
+    (odd,) = strings
+    return Note(f"{text}. If {shortened(odd)} means no value", "null", odd)
+
+
+def _notes_on_bytes(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    """Return a note for each column of bytes that goes into a text property, where no search finds its words."""
+    names = [name for name, target in kept.items() if target.data_type == "text"]
+    return [
+        Note(f"{name} has bytes, which are stored as base64. If they are text, decode them first")
+        for name in names
+        if isinstance(plan.columns[name].first, (Base64, bytes))
+    ]
+
+
+def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    r"""Return notes on whether the cells NULL and \N in text columns are stored as text or read as null.
+
+    Only the first column with each of these two strings is reported. `kept`: the columns that are properties.
+    """
+    notes: dict[str, Note] = {}
+    for name, target in kept.items():
+        cells = plan.columns[name].cells
+        if cells is None or target.data_type != "text":
+            continue
+        for null, line in cells.null_lines.items():
+            text = f"{name} has {null} in line {line}, which is"
+            if null == DATABASE_NULL and plan.drops_database_null:
+                notes.setdefault(null, Note(f"{text} read as no value. If it is a text", "null", ""))
+            else:
+                notes.setdefault(null, Note(f"{text} stored as a text. If it means no value", "null", null))
+    return list(notes.values())
+
+
+def _notes_on_types(plan: ImportPlan, columns: Mapping[str, Target]) -> list[Note]:
+    """Return at most one note, which names the properties that the class lacks and says how they get their types.
+
+    `columns`: the targets of the columns whose property is not on the server.
+    """
+    new = {to.name or "": to.data_type for to in columns.values() if to.name not in plan.properties}
+    unexpected = [to.name or "" for name, to in columns.items() if name != plan.names.uuid and to.name in new]
+    if plan.request.patches and not plan.creates_class:
+        # An update also reports a new property for the key, and properties that only the export's definition has.
+        unexpected = [to.name or "" for to in columns.values()]
+    missing = ""
+    if plan.definition is not None and unexpected:
+        similar = {name: plan.names.resembling(name) for name in unexpected}
+        listed = [f"{name} (did you mean {known}?)" if known else name for name, known in similar.items()]
+        missing = f"{plan.request.class_name} has no property {', '.join(listed)}. "
+    if new and plan.detects:
+        types = ", ".join(f"{name} {data_type}" for name, data_type in new.items())
+        return [Note(f"{missing}Data types of new properties: {types}")]
+    if unexpected and plan.source.has_cells:
+        return [Note(f"{missing}New properties are texts. To find numbers, dates and booleans", "detect_types")]
+    return [Note(f"{missing}The server adds what is missing")] if missing else []

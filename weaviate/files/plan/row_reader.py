@@ -1,0 +1,327 @@
+"""Turns each row into the properties, the uuid and the vector of an object, as an import plan has decided."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass
+from itertools import repeat
+from types import NoneType
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate._core.arguments import DEFAULT_VECTOR, get_vector
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, vectors_by_name
+from weaviate._core.objects import ColumnVector
+from weaviate._core.uuids import are_canonical
+from weaviate.files.plan.import_plan import ASSIGNED
+from weaviate.files.plan.row_uuids import RowUuids
+from weaviate.files.plan.value_reader import InnerValueReader, ValueReader
+from weaviate.files.sources.base_source import ROW_ERRORS
+from weaviate.files.values.column_names import ALL_NAMED, UUID_COLUMN
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping, Sequence
+
+    from weaviate.files.plan.import_plan import ImportPlan
+    from weaviate.files.plan.row_uuids import Spellings
+    from weaviate.files.sources.base_source import Part
+    from weaviate.types import JsonObject
+
+Entry: TypeAlias = "tuple[Any, str, Any]"
+"""The properties, uuid and vector of one row. A failed row has an exception as its properties, and may have no uuid."""
+
+
+class RowReader:
+    """Reads each row into an entry, which is a tuple of its properties, its uuid and its vector.
+
+    `ValueReader` converts the values, and `RowUuids` chooses the uuids.
+
+    `plan`: a plan whose `decide` has been called.
+    `inferred`: the properties whose data types this import has inferred. Their values are checked, not converted.
+    """
+
+    def __init__(self, plan: ImportPlan, inferred: Collection[str] = ()) -> None:
+        self._plan = plan
+        self.properties = {name: target.name for name, target in plan.property_targets().items()}
+        """The name of the property of each column."""
+        self.vector_columns = plan.vector_columns()
+        """The column of each vector, by the vector's name. The unnamed vector has the name ""."""
+        self.values = ValueReader(plan, self.properties, inferred)
+        self.uuids = RowUuids(plan, self.properties, self.values.may_have_converted)
+        self._inner = InnerValueReader(plan, self.properties, inferred)
+        self.references = self._inner.references
+        """The target classes of each cross-reference property."""
+        self._compute = plan.request.compute if plan.request.has_functions else None
+        self._required = [] if plan.source.is_file else plan.names.named_columns()
+        self._vector_targets = {name: NAMED_VECTOR + name for name in self.vector_columns}
+        self._has_only_unnamed_vector = list(self.vector_columns) == [""]
+        class_vectors = vectors_by_name(plan.definition or {})
+        # An export has the vector `default` also as `vector`. That twin remains if the user renames `vectors.default`.
+        self._drops_twin = plan.request.vector is None and bool(class_vectors) and "" not in class_vectors
+        has_required_columns = all(name in plan.columns for _, name in self._required)
+        has_extra_steps = (
+            self.uuids.needs_choice or self._compute or self.values.shared_properties or self._inner.is_needed
+        )
+        self._allows_fast_paths = has_required_columns and not has_extra_steps
+
+    def read(self, part: Part) -> list[Entry]:
+        """Return a tuple of properties, uuid and vector for each row.
+
+        A row that can't be read has its exception in place of the properties.
+        """
+        if part.types:
+            entries_of_table = self._read_unconverted_table(part.rows, part.types)
+            if entries_of_table:
+                return entries_of_table
+        entries: list[Entry] = []
+        has_only_properties = self._allows_fast_paths and not (self.uuids.has_key or self.vector_columns)
+        read_values = self.values.read
+        new_uuid = self.uuids.random_or_raise
+        for row in part.rows:
+            if row.__class__ is not dict:
+                entries.append((row, "", None))
+                continue
+            try:
+                if has_only_properties:  # a fast path
+                    entries.append((read_values(row), new_uuid(), None))
+                else:
+                    entries.append(self._read_row(row, part, len(entries)))
+            except ROW_ERRORS as error:
+                entries.append((error, self._uuid_of_failed_row(part, len(entries)), None))
+        return entries
+
+    def _read_unconverted_table(
+        self, rows: list[JsonObject], types: Mapping[str, Collection[Any]]
+    ) -> list[Entry] | None:
+        """Return (properties, uuid, vector) for each row of a table, by a fast path that converts no values.
+
+        Returns None if any value may need a conversion. `types`: the Python types of the values in each column.
+        """
+        key = self.values.uuid_column
+        vector = self.vector_columns.get("")
+        if not self._allows_fast_paths or (self.uuids.needs_key and not key):
+            return None
+        if not all(name in types for name in (key, vector) if name):
+            return None
+        for name, kinds in types.items():
+            target = NAMED_VECTOR if name == vector else name
+            if name != key and not all(
+                kind is NoneType or self.values.has_passed_through(name, kind, target) for kind in kinds
+            ):
+                return None
+        uuids: list[str] = [row[key] for row in rows] if key else []
+        if key and not (types[key] == {str} and are_canonical(uuids)):
+            return None
+        properties = _without_columns_and_nulls(rows, types, {key, vector})
+        vectors = [row[vector] for row in rows] if vector else repeat(None)
+        return list(zip(properties, uuids or self.uuids.random, vectors, strict=False))
+
+    def _read_row(self, row: JsonObject, part: Part, position: int) -> Entry:
+        """Return the properties, the uuid and the vector of the row at `position` in the chunk `part`.
+
+        Raises one of `ROW_ERRORS` if the row is invalid.
+        """
+        for argument, name in self._required:
+            if name not in row:
+                raise ValueError(f"{argument}={name!r} is not a key of the object, which has {', '.join(row)}")
+        values = self.values.read(row)
+        uuid: Any = None
+        vector: Any = None
+        if self._compute:
+            uuid, vector = part.computed[position] if part.computed else self._compute(part.original_row(position))
+            if isinstance(uuid, Exception):
+                raise uuid
+        if self._has_only_unnamed_vector:
+            vector = values.pop(NAMED_VECTOR, None)
+        elif self._vector_targets:
+            vector = self._pop_vectors(values)
+        uuid = values.pop(UUID_COLUMN, uuid)
+        if uuid is None:
+            uuid = self.uuids.for_empty_key(part, position, values)
+        if self.uuids.needs_choice:
+            uuid = self.uuids.choose(part, position, values, uuid)
+        # This comes last, because content uuids hash cross-references and nested objects as the source has them.
+        if self._inner.is_needed:
+            self._inner.convert(values)
+        return values, uuid or self.uuids.for_blank_key(position), vector
+
+    def _pop_vectors(self, values: JsonObject) -> Any:
+        """Remove the vectors from `values`. Return them by name, or a sole unnamed vector as it is, or None."""
+        vectors = {name: values.pop(place) for name, place in self._vector_targets.items() if place in values}
+        if ALL_NAMED in vectors:
+            vectors = vectors.pop(ALL_NAMED) | vectors
+        if vectors.keys() == {""}:
+            return vectors[""]
+        if self._drops_twin and "" in vectors and _has_twin(vectors):
+            del vectors[""]
+        return vectors or None
+
+    def _uuid_of_failed_row(self, part: Part, position: int) -> str:
+        """Return the uuid from the key of a failed row, or "" if it has no valid key.
+
+        Rows with the same `id` are numbered, and a failed row must count so that later rows keep their uuids.
+        """
+        row = part.rows[position]
+        with suppress(*ROW_ERRORS):
+            values = self.values.read({name: row.get(name) for name in (self._plan.names.uuid or "", ASSIGNED)})
+            uuid = values.get(ASSIGNED) or values.get(UUID_COLUMN)
+            return uuid or self.uuids.for_empty_key(part, position, row) or ""
+        return ""
+
+    def may_be_valid(self, part: Part, position: int) -> bool:
+        """Return False if a row is sure to fail. This does not call the user's functions, which may cost money."""
+        row = part.rows[position]
+        if row.__class__ is not dict or any(name not in row for _, name in self._required):
+            return False
+        if part.computed and isinstance(part.computed[position][0], Exception):
+            return False
+        try:
+            self.values.read(row)
+        except ROW_ERRORS:
+            return False
+        return True
+
+    def converts(self, name: str, value: Any) -> bool:
+        """Return True if the plan stores this value of a column, or leaves the column out as the user asked.
+
+        Returns False for a column that is only the uuid. Also returns False if the value can't be converted, or if it
+        is read as empty, such as "" or "NA" for a number.
+        """
+        if name not in self.properties:
+            return name in self.vector_columns.values() or self._plan.names.is_excluded(name)
+        try:
+            values = self.values.read({name: value})
+            self._inner.convert(values)
+        except ValueError:
+            return False
+        return self.properties[name] in values
+
+    def readable(self, row: Any) -> Any:
+        """Return a failed row in a form that users can read, correct and import again.
+
+        The valid cells of a CSV or Excel row are converted to their data types, and invalid cells stay strings.
+        For a record that is not a row at all, the content of its `RecordError` is returned.
+        """
+        if not is_object(row):
+            return getattr(row, "content", row)
+        found = {
+            name: value.tolist() if isinstance(value, ColumnVector) else value
+            for name, value in row.items()
+            if not str(name).startswith(f"{ABOUT}.")
+        }
+        if not self._plan.source.has_cells:
+            return found
+        for name, cell in row.items():
+            found[name] = cell or None
+            if name != self._plan.names.uuid:
+                with suppress(*ROW_ERRORS):
+                    found[name] = next(iter(self.values.read({name: cell}).values()), None)
+        return found
+
+
+class Destination:
+    """A class and tenant that rows are written to, with the plan and the reader for these rows.
+
+    An import has one destination, unless it reads a file of failed objects, which name their own class and tenant.
+    `knows_class`: True if the class has been looked up. `may_have_objects`: True if the look-up found that the class
+    exists or may exist.
+    """
+
+    def __init__(self, plan: ImportPlan, *, knows_class: bool, may_have_objects: bool) -> None:
+        self.plan = plan
+        self.class_name = plan.request.class_name
+        self.tenant = plan.request.tenant
+        self.knows_class = knows_class
+        self.may_have_objects = may_have_objects
+        self.reader = RowReader(plan)
+        self.seen: set[Any] = set()
+        """All columns of the plan, including those that have had no value so far."""
+        self.planned: set[Any] = set()
+        """The columns whose targets are decided."""
+        self.renumbers = False
+        """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
+        self.spellings: Spellings | None = None
+        """Set if uuids are derived and the class may have objects, which may be stored under other uuids."""
+
+    def covers(self, part: Part) -> bool:
+        """Return True if the rows can be read with the plan as it is. False means that the plan must be extended."""
+        planned = self.planned
+        # A string may need a conversion, which only the class definition shows.
+        if not self.knows_class and self.plan.source.is_stream and _has_strings(part):
+            return False
+        if part.types and planned.issuperset(part.types):
+            return True
+        for row in part.rows:
+            if row.__class__ is dict and not planned.issuperset(row):
+                for name in row.keys() - planned:
+                    if isinstance(name, str) and (row[name] is not None or name not in self.seen):
+                        return False
+        return True
+
+    def follow_plan(self) -> None:
+        """Create a new reader, and update the sets of columns. Call this after the plan has changed."""
+        plan = self.plan
+        sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
+        self.reader = RowReader(plan, plan.inferred if sees_class else ())
+        self.reader.uuids.spellings = self.spellings
+        self.seen = set(plan.columns)
+        self.planned = {
+            name for name, column in plan.columns.items() if column.first is not None or plan.source.has_cells
+        }
+        self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
+
+
+@dataclass(slots=True)
+class ReadPart:
+    """A chunk of consecutive rows after their conversion to objects, with one entry for each of its rows.
+
+    `numbers`: the index of each row in the whole source, starting at 0.
+    `repeats`: for each row, the number of earlier rows with the same uuid. It is filled only if the rows may have
+    cross-references.
+    `empty_keys`: the `numbers` of the rows whose key is "". Their uuids depend on their order.
+    """
+
+    destination: Destination
+    part: Part
+    entries: list[Entry]
+    numbers: Sequence[int]
+    repeats: Sequence[int] = ()
+    empty_keys: Collection[int] = ()
+
+    def removed_properties(self, position: int) -> list[str]:
+        """Return the properties that a row of an update removes: those that the source gives as None.
+
+        An empty cell of a table and the text that `null=` names are read as None too, but they remove nothing.
+        """
+        plan = self.destination.plan
+        if not plan.source.has_removals:
+            return []
+        row = plan.edits.with_moved_values(self.part.original_row(position))
+        places = self.destination.reader.properties
+        return [place for name, place in places.items() if place and name in row and row[name] is None]
+
+
+def _without_columns_and_nulls(
+    rows: list[JsonObject], types: Mapping[str, Collection[Any]], removed: Collection[str | None]
+) -> list[JsonObject]:
+    """Return copies of the rows of a table without the `removed` columns, and without the values that are None."""
+    copies = list(map(dict[str, Any].copy, rows))
+    for name, kinds in types.items():
+        is_removed = name in removed
+        if is_removed or NoneType in kinds:
+            for values in copies:
+                if is_removed or values[name] is None:
+                    del values[name]
+    return copies
+
+
+def _has_twin(vectors: JsonObject) -> bool:
+    """Return True if a row's unnamed vector equals one of its named vectors, other than `default`."""
+    if DEFAULT_VECTOR in vectors:  # every write drops the twin of that vector
+        return False
+    unnamed = get_vector(vectors[""])
+    return any(name and get_vector(vector) == unnamed for name, vector in vectors.items())
+
+
+def _has_strings(part: Part) -> bool:
+    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}

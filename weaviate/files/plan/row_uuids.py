@@ -1,0 +1,202 @@
+"""Gives each row its uuid: from its key, from its content, or a random uuid."""
+
+from __future__ import annotations
+
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any, Protocol
+
+from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
+from weaviate.files.plan.content_uuids import ContentUuids
+from weaviate.files.plan.import_plan import ASSIGNED
+from weaviate.files.plan.legacy_uuids import LegacyUuids
+from weaviate.files.plan.number_spellings import NumberSpellings
+from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from weaviate.files.plan.import_plan import ImportPlan
+    from weaviate.files.sources.base_source import Part
+    from weaviate.files.values.conversions import Reader
+    from weaviate.types import JsonObject
+
+KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
+
+
+class Spellings(Protocol):
+    """Lists the uuids under which a class may already have a key. `KeySpellings` implements it.
+
+    `other_names`: the names of the class, including its aliases, except the name that the call uses.
+    `contents`, `tries_unseen`: the arguments for `NumberSpellings`.
+    """
+
+    other_names: list[str]
+    contents: dict[str, JsonObject]
+    tries_unseen: bool
+
+    def uuids_of(self, key: Any) -> list[str]: ...
+
+
+class RowUuids:
+    """Chooses the uuids of rows, and collects other uuids under which the class may already have these rows.
+
+    The caller takes `older`, `keyless` and `unnumbered` after each chunk of rows, and resets them.
+    `properties`: the name of the property of each column.
+    `may_have_converted`: returns False as long as all values were stored as the source has them.
+    """
+
+    def __init__(
+        self, plan: ImportPlan, properties: Mapping[str, str | None], may_have_converted: Callable[[], bool]
+    ) -> None:
+        request = plan.request
+        self._plan = plan
+        self._may_have_converted = may_have_converted
+        self._content = ContentUuids(plan, properties)
+        self._legacy = LegacyUuids(plan, properties, self._content)
+        self._uses_content = request.uuid == CONTENT
+        self.has_key = bool(request.uuid or plan.names.uuid)
+        """True if uuids come from a column, a function or the content, and are not all random."""
+        self.needs_key = request.if_exists == "skip" or request.patches
+        """True if a row without a key fails, because its object has to be found."""
+        self.needs_choice = self._uses_content or plan.derives_uuids or ASSIGNED in plan.columns
+        """True if `choose` has to be called for each row."""
+        self.random = random_uuid_stream()
+        self.random_or_raise = _raise_missing_key if self.needs_key else self.random.__next__
+        """Returns a random uuid for a row without a key, or raises `ValueError` if rows need a key."""
+        self.spellings: Spellings | None = None
+        """Set by the caller if the class may have objects. Without it, `older` stays empty."""
+        self.older: dict[int, list[str]] = {}
+        """The other uuids that rows of the current part may have in the class, by the position of the row."""
+        self.keyless: list[int] = []
+        """The positions of the rows of the current part that got a random uuid because their key is blank."""
+        self.unnumbered: set[int] = set()
+        """The positions of the rows of the current part whose key is "". The caller makes their uuids distinct."""
+
+    def choose(self, part: Part, position: int, values: JsonObject, key: str | None) -> str | None:
+        """Return the uuid of a row, or None if its key is blank. Adds its other possible uuids to `older`.
+
+        `part` is the chunk of rows that contains the row.
+
+        `values`: the converted values of the row. A uuid that an earlier, failed import assigned is removed from them.
+        `key`: the uuid from the key column or from the user's function.
+        """
+        assigned: str | None = values.pop(ASSIGNED, key)
+        if callable(self._plan.request.uuid):
+            return key
+        if self._uses_content:
+            return self._content_uuid(part, position, values)
+        if self.spellings and assigned == key and (key or not self.needs_key):
+            given_key = part.rows[position].get(self._plan.names.uuid or "")
+            self._add_older(position, key, self.spellings.uuids_of(given_key))
+        return assigned
+
+    def for_empty_key(self, part: Part, position: int, values: JsonObject) -> str | None:
+        """Return the uuid of a row whose key is an empty or blank string, and add `position` to `unnumbered`.
+
+        Returns None for other rows. An empty cell of a CSV or Excel file is a missing value, and not a string.
+        """
+        plan = self._plan
+        column = plan.names.uuid
+        if not column or plan.source.has_cells or values.get(ASSIGNED):
+            return None
+        key = plan.edits.with_moved_values(part.original_row(position)).get(column)
+        if not (isinstance(key, str) and is_blank(key)):
+            return None
+        # Among uuids, "" marks a new object. It must not replace the new object of an earlier import.
+        is_among_uuids = column in plan.columns and is_uuid(plan.columns[column].first)
+        if is_among_uuids and self.needs_key:
+            return None
+        uuid = self._content.uuid(values) if is_among_uuids else derived_uuid("", plan.request.class_name)
+        self.unnumbered.add(position)
+        return uuid
+
+    def for_blank_key(self, position: int) -> str:
+        """Return a random uuid for a row without a key.
+
+        If the import takes its uuids from a column, a function or the content, `position` is added to `keyless`. Raises
+        `ValueError` in an update, and in an import with `if_exists="skip"`, because both need a key.
+        """
+        uuid = self.random_or_raise()
+        if self.has_key:
+            self.keyless.append(position)
+        return uuid
+
+    def _content_uuid(self, part: Part, position: int, values: JsonObject) -> str:
+        row = part.rows[position]
+        is_converted = self._may_have_converted()
+        content = self._content.content(row, values, is_converted=is_converted)
+        uuid = self._content.uuid(content)
+        if self.spellings:
+            names = self.spellings.other_names
+            original = part.original_row(position)
+            candidates = [self._content.uuid(content, name) for name in names]
+            candidates += self._legacy.uuids(row, original, content, names, is_converted=is_converted)
+            candidates += self._numbers.uuids(content) if self._numbers else ()
+            self._add_older(position, uuid, candidates)
+        return uuid
+
+    @cached_property
+    def _numbers(self) -> NumberSpellings | None:
+        spellings = self.spellings
+        if not (spellings and spellings.contents):
+            return None
+        names = [self._plan.request.class_name, *spellings.other_names]
+        return NumberSpellings(self._content, spellings.contents, names, tries_integers=spellings.tries_unseen)
+
+    def _add_older(self, position: int, uuid: str | None, candidates: Sequence[str]) -> None:
+        if others := [each for each in candidates if each != uuid]:
+            self.older[position] = others
+
+
+def key_reader(plan: ImportPlan, column: str, kind: type, property_name: str | None) -> Reader:
+    """Return a function that turns a key of the Python type `kind` into a uuid, or into None if the key is blank.
+
+    `property_name`: the property that also stores the key. If it is not a text, "NULL" and "NA" are blank keys too.
+    """
+    read = _uuid_reader(plan, column)
+    if kind is int:
+        return read
+    known = plan.properties.get(property_name or "")
+    nulls = {DATABASE_NULL.lower()} if plan.drops_database_null else set[str]()
+    if known and known["dataType"][0] not in TEXT_TYPES:
+        nulls |= NULLS
+    if nulls and str in kind.__mro__:
+        return lambda text: None if is_blank(text) or text.strip().lower() in nulls else read(text)
+    return lambda value: None if is_blank(value) else read(value)
+
+
+def _uuid_reader(plan: ImportPlan, column: str) -> Reader:
+    """Return a function that turns a key that is not blank into a uuid.
+
+    The rules differ by source, because each source has to keep the uuids that released versions gave to its rows.
+    """
+    source = plan.source
+    class_name = plan.request.class_name
+    holds_uuids = column == ASSIGNED or not plan.derives_uuids
+    if holds_uuids and source.is_file:
+        return read_uuid
+    if holds_uuids:
+        return partial(_read_or_derive, class_name) if column in source.index else _validate_uuid
+    if source.is_file:
+        return lambda value: derived_uuid(value.strip() if isinstance(value, str) else value, class_name)
+    is_id_of_table = source.names and plan.request.uuid is None
+    if is_id_of_table:
+        return lambda value: derived_uuid(value, class_name)
+    return partial(_read_or_derive, class_name)
+
+
+def _read_or_derive(class_name: str, key: Any) -> str:
+    """Return the key itself if it is a uuid, and otherwise a uuid derived from it."""
+    return read_uuid(key) if is_uuid(key) else derived_uuid(key, class_name)
+
+
+def _validate_uuid(value: Any) -> str:
+    try:
+        return get_valid_uuid(value)
+    except TypeError:
+        raise ValueError(f"the key of the first row is a uuid, but {value!r} is not one") from None
+
+
+def _raise_missing_key() -> str:
+    raise ValueError(f"the row has no uuid: {KEY_ADVICE}")

@@ -1,0 +1,257 @@
+"""Converts the values of a row to the values that an import plan wants stored."""
+
+from __future__ import annotations
+
+from collections import Counter
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES
+from weaviate._core.definitions import NAMED_VECTOR
+from weaviate.files.plan.import_plan import ASSIGNED, MIXED
+from weaviate.files.plan.row_uuids import key_reader
+from weaviate.files.sources.exported_schema import retargeted, without_hash
+from weaviate.files.values.cell_formats import TypedCell
+from weaviate.files.values.column_names import ALL_NAMED, UUID_COLUMN
+from weaviate.files.values.conversions import (
+    DATABASE_NULL,
+    TEXT_TYPES,
+    VECTOR,
+    NestedReader,
+    Notation,
+    always_fits,
+    checked,
+    converter,
+    expected_type,
+    fit_test,
+    has_fields,
+    named_vectors,
+    references,
+    shortened,
+)
+from weaviate.files.values.type_inference import with_strings
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from weaviate.files.plan.import_plan import ImportPlan, Target
+    from weaviate.files.values.conversions import Reader
+    from weaviate.types import JsonObject
+
+_Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
+"""The name of each target of a column, with the function that converts a value for it. None means no conversion."""
+
+_LEFT_OUT: _Steps = (("", lambda _: None),)
+
+
+class ValueReader:
+    """Converts the top-level values of rows. The converter for each column and Python type is looked up once.
+
+    `properties`: the name of the property of each column.
+    `inferred`: the properties whose data types this import has inferred. Their values are checked, not converted.
+    """
+
+    def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None], inferred: Collection[str]) -> None:
+        self._plan = plan
+        self._properties = properties
+        self._inferred = inferred
+        self._is_file = plan.source.is_file
+        self._has_cells = plan.source.has_cells
+        self.shared_properties = {name for name, count in Counter(properties.values()).items() if count > 1}
+        """The properties to which several columns lead, such as `Title` and `title`."""
+        is_key_only_a_uuid = not plan.derives_uuids and plan.names.uuid not in properties
+        self.uuid_column = plan.names.uuid if is_key_only_a_uuid else None
+        """The key column, if it holds uuids and is not also stored as a property."""
+        self._steps: dict[tuple[str, type], _Steps] = {}
+        self._unchanged: dict[str, type] = {}
+        """For some columns, a Python type whose values are stored as they are, under the column's name."""
+
+    def read(self, row: JsonObject) -> JsonObject:
+        """Return the converted values of a row by the names of their targets: properties, `id` and `vectors.NAME`.
+
+        Raises one `ValueError` that names all values that can't be converted.
+        """
+        values: JsonObject = {}
+        errors: tuple[str, ...] = ()
+        unchanged = self._unchanged
+        for name, value in row.items():
+            kind = value.__class__
+            if unchanged.get(name) is kind:
+                values[name] = value
+            elif name == self.uuid_column and kind is str and CANONICAL_UUID.fullmatch(value):
+                values[UUID_COLUMN] = value
+            elif value is not None and (not self._has_cells or value):
+                try:
+                    for place, read in self._steps.get((name, kind)) or self._find_steps(name, kind):
+                        stored = value if read is None else read(value)
+                        if place in values:
+                            errors += (f"{name} and another key are both the property {place}",)
+                        elif stored is not None:
+                            values[place] = stored
+                except ValueError as error:
+                    errors += (self._error_text(name, value, error),)
+        if errors:
+            raise ValueError("; ".join(errors))
+        return values
+
+    def may_have_converted(self) -> bool:
+        """Return True if any value read so far may have been converted, or stored under another name than its column's.
+
+        False means that all values were stored as they are, under their columns' names.
+        """
+        return len(self._steps) > len(self._unchanged)
+
+    def has_passed_through(self, name: str, kind: type, target: str) -> bool:
+        """Return True if earlier rows showed that a column's values of this type go unconverted to `target` alone."""
+        return self._steps.get((name, kind)) == ((target, None),)
+
+    def _error_text(self, name: str, value: Any, error: ValueError) -> str:
+        if name == self._plan.names.uuid and not self._is_file:
+            return str(error)  # the same message as from every other call that takes a uuid
+        return f"{name} is {shortened(value)}, expected {error}"
+
+    def _find_steps(self, name: str, kind: type) -> _Steps:
+        """Return the targets and converters for a column's values of one Python type, and cache them."""
+        targets = self._plan.targets.get(name)
+        if targets is None and self._plan.names.is_excluded(str(name)):  # a key that is not a string
+            targets = []
+        if targets is None or any(target.name is None for target in targets):
+            raise ValueError("a key with the name of a property: letters, digits and _")
+        steps = tuple((target.name or "", self._find_reader(name, target, kind)) for target in targets)
+        if steps == ((name, None),) and not self._has_cells and name not in self.shared_properties:
+            self._unchanged.setdefault(name, kind)
+        steps = steps or _LEFT_OUT
+        self._steps[name, kind] = steps
+        return steps
+
+    def _find_reader(self, name: str, target: Target, kind: type) -> Reader | None:
+        """Return the function that converts or checks a column's values for one target, or None if none is needed."""
+        if target.name in {UUID_COLUMN, ASSIGNED}:
+            return key_reader(self._plan, name, kind, self._properties.get(name))
+        if target.name == NAMED_VECTOR + ALL_NAMED:
+            return named_vectors
+        if self._has_cells:
+            read = self._converter(name, target, kind)
+            return self._checked_cells(name, target, read) if self._plan.source.is_cut else read
+        as_text = None if str in kind.__mro__ else self._text_writer(name, target)
+        if target.name in self._inferred:
+            return self._checked_values(name, target, kind, as_text)
+        if as_text:
+            return as_text
+        has_known_type = target.name in self._plan.properties or target.data_type == VECTOR
+        return self._converter(name, target, kind) if has_known_type else None
+
+    def _text_writer(self, name: str, target: Target) -> Reader | None:
+        """Return a function that turns numbers and booleans into strings, if the column has to store them as text.
+
+        That applies to a key or a dataframe index with a text property, and to a column with values of mixed types.
+        """
+        column = self._plan.columns[name]
+        is_label = target.data_type == "text" and (column.is_key or name in self._plan.source.index)
+        is_mixed = self._is_file and column.values and column.values.needs_strings
+        if target.definition and (is_label or is_mixed or target.definition.get("description") == MIXED):
+            return partial(with_strings, target.definition)
+        return None
+
+    def _checked_values(self, name: str, target: Target, kind: type, as_text: Reader | None) -> Reader | None:
+        """Return a function that raises for values that don't fit the inferred data type of a property.
+
+        `as_text` converts a value to a string, and is None if no conversion is needed. The returned function applies
+        `as_text` first. If the values need no check, `as_text` itself is returned.
+        """
+        column = self._plan.columns[name]
+        keeps_digits = self._is_file or column.is_key
+        all_fit = not (self._plan.source.is_cut or column.values is None or column.values.misleads)
+        if all_fit or target.definition is None or always_fits(kind, target.data_type, keeps_digits=keeps_digits):
+            return as_text
+        check = checked(fit_test(target.definition, keeps_digits=keeps_digits), expected_type(target.data_type))
+        if as_text:
+            return lambda value: check(as_text(value))
+        return check
+
+    def _checked_cells(self, name: str, target: Target, read: Reader | None) -> Reader | None:
+        """Wrap `read` so that it raises for a cell that doesn't fit a data type inferred from only the first rows."""
+        plan = self._plan
+        cells = plan.columns[name].cells
+        data_type = target.data_type if target.definition else None
+        if cells is None or target.name not in self._inferred or data_type == "text":
+            return read
+        if plan.detects and data_type:
+            return checked(partial(cells.fits, data_type, plan.decimals.of(name)), expected_type(data_type), read)
+        fits = fit_test(target.definition, keeps_digits=True)
+        return checked(lambda cell: cell == DATABASE_NULL or fits(cell), expected_type(data_type), read)
+
+    def _converter(self, name: str, target: Target, kind: type) -> Reader | None:
+        """Return the function that converts values to the data type of their target, or None if they need none."""
+        plan = self._plan
+        data_type = target.data_type
+        is_exported = bool(self._is_file and plan.source.classes)
+        if str in kind.__mro__:
+            if data_type == "blobHash" and plan.source.classes:
+                return without_hash
+            if data_type is None or data_type in TEXT_TYPES:
+                return _without_database_null if plan.drops_database_null else None
+        elif is_exported and target.definition and data_type in {"text[]", "object", "object[]"}:
+            # Tables read every list of beacon strings as cross-references. For these types, restore the strings.
+            return partial(with_strings, target.definition)
+        if data_type is None:
+            return None
+        notation = _notation(plan, name)
+        if kind is TypedCell:  # a number cell of Excel always has a decimal point
+            notation = Notation(date_order=notation.date_order)
+        return converter(data_type, kind, notation, is_file=self._is_file)
+
+
+class InnerValueReader:
+    """Converts the values inside cross-references and nested objects, after `ValueReader` has read a row.
+
+    `inferred`: the properties whose data types this import has inferred. Their nested values are not converted.
+    """
+
+    def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None], inferred: Collection[str]) -> None:
+        self._plan = plan
+        self.references: dict[str, list[str]] = {
+            name: item["dataType"]
+            for name, item in plan.properties.items()
+            if item["dataType"][0] not in PRIMITIVE_TYPES
+        }
+        """The target classes of each cross-reference property."""
+        row_names = plan.request.row_names
+        self._typed_objects = row_names.nested & set(properties.values()) if row_names else set[str]()
+        """The object properties of a typed class. Their keys may be Python names, which need the server's names."""
+        self._nested_readers = {
+            target.name: NestedReader(target.definition, _notation(plan, name), is_file=plan.source.is_file)
+            for name, target in plan.property_targets().items()
+            if target.name in plan.properties and target.name not in inferred
+            if target.definition and has_fields(target.definition)
+        }
+        self.is_needed = bool(self.references or self._typed_objects or self._nested_readers)
+
+    def convert(self, values: JsonObject) -> None:
+        """Replace the cross-references and nested objects in `values` with their converted forms."""
+        for name in self.references.keys() & values.keys():
+            values[name] = self._read_references(values[name], self.references[name])
+        values |= self._plan.fitted({name: values[name] for name in self._typed_objects & values.keys()})
+        for name in self._nested_readers.keys() & values.keys():
+            values[name] = self._nested_readers[name].read(values[name], name)
+
+    def _read_references(self, value: Any, classes: list[str]) -> list[Any]:
+        """Return a value as a list of cross-references to `classes`.
+
+        If an export is imported under another class name, references to the exported class point to the new class.
+        """
+        found = references(value, classes)
+        exported = self._plan.source.classes
+        class_name = self._plan.request.class_name
+        if exported and exported[0]["class"] not in classes and class_name in classes:
+            return retargeted(found, exported[0]["class"], class_name)
+        return found
+
+
+def _notation(plan: ImportPlan, name: str) -> Notation:
+    """Return the decimal mark and date order with which the strings of a column are read."""
+    return Notation(partial(plan.decimals.reader, name), plan.request.options.get("date_order"))
+
+
+def _without_database_null(cell: str) -> str | None:
+    return None if cell == DATABASE_NULL else cell

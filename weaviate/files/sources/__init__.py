@@ -1,0 +1,97 @@
+"""Reads the rows of an import from a file, a table or Python objects.
+
+* `base_source` has `Source`, the base class. `import_request` and `given_vectors` hold the arguments of an import.
+* `file_sources` opens a file. It uses `input_bytes`, `header_detection`, `exported_schema`, and the reader of the
+  format: `delimited_text`, `json_records` or `excel_sheets`.
+* `table_sources` reads dataframes, Arrow tables and Parquet files. `object_source` reads dicts and models.
+
+The types of the arguments are in this file, because generated stubs import them from here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, TypedDict
+
+from weaviate.types import ArrayLike, VectorInput
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterable, Iterable, Iterator
+    from os import PathLike
+
+
+class ArrowStream(Protocol):
+    """A table of pyarrow, polars, DuckDB or any other library that can hand it over to Arrow."""
+
+    def __arrow_c_stream__(self, requested_schema: object = None) -> object: ...
+
+
+class ArrowDataset(Protocol):
+    """The type of a pyarrow dataset as the source of an import. This protocol avoids importing pyarrow."""
+
+    def to_batches(self) -> Iterator[Any]: ...
+
+
+Objects: TypeAlias = "Iterable[Any] | ArrowStream | ArrowDataset | PathLike[str]"
+"""The inputs that `client.batch.import_objects` accepts."""
+
+AsyncObjects: TypeAlias = "Objects | AsyncIterable[Any]"
+"""The inputs that the async client accepts: `Objects`, or an async iterable."""
+
+UuidSource: TypeAlias = str | Callable[[Any], Any] | None
+"""The source of an object's uuid: the name of a key, or a function that is called with the object."""
+
+Vectors: TypeAlias = Sequence[VectorInput | None] | ArrayLike
+"""One vector for each row: a list of vectors, or a matrix such as a numpy array."""
+
+VectorSource: TypeAlias = UuidSource | Vectors | Mapping[str, str | Vectors]
+"""The source of an object's vector: a key, a function of the object, or `Vectors`. A dict names several vectors."""
+
+IfExists: TypeAlias = Literal["replace", "skip"]
+"""Replace or skip a row whose uuid already exists."""
+
+
+class FileOptions(TypedDict, total=False):
+    """Options that say how to read a file or another source. Most are detected from the content by default."""
+
+    encoding: str | None
+    """The encoding of a text without a byte-order mark, such as "cp1252". Default: UTF-8."""
+
+    separator: str | None
+    """The character between the cells of a CSV file. By default, comma, semicolon, tab or "|" is detected."""
+
+    decimal: str | None
+    """The decimal mark of numbers that are written as strings: "." or ",". By default, it is detected per column."""
+
+    null: str | None
+    """A string that means null, such as "NULL". In columns that are not text, the common ones are recognized."""
+
+    skip_lines: int | None
+    """The number of lines before the header of a CSV or Excel file."""
+
+    columns: Sequence[str] | None
+    """The columns to store as properties, or paths of nested values such as "payload.city". Default: all columns.
+
+    For a CSV or Excel file without a header, these are the names of all its columns.
+    """
+
+    rename: Mapping[str, str | None] | None
+    """The properties for columns or nested values, such as {"Show Number": "number"}. None drops the value."""
+
+    detect_types: bool
+    """Detect the data types of CSV columns that have no property yet. By default, these columns become `text`."""
+
+    date_order: Literal["dmy", "mdy"] | None
+    """The order of day and month in dates such as 03/04/2024. Without it, such values are not read as dates."""
+
+    quoting: bool | None
+    """True if quotes enclose cells in a CSV file, and False if they are ordinary characters."""
+
+    sheet: str | int | None
+    """The sheet of an Excel file: its name, or its number counted from 1. Default: the first sheet."""
+
+    rows_key: str | None
+    """The path to the rows in a JSON file, such as "data" or "data.Get.Article". "." means the top level."""
+
+    schema: str | PathLike[str] | None
+    """A JSON file with the definition to create a missing class from. Default: the schema of an export."""

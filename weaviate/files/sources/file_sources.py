@@ -1,0 +1,353 @@
+"""Opens a file as an import source: CSV and Excel give rows of strings, JSON and Parquet give typed values."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import ABOUT
+from weaviate._core.hints import did_you_mean
+from weaviate.batch.results import SkippedRow
+from weaviate.files.import_report import FileError, Note, RecordError
+from weaviate.files.sources import FileOptions
+from weaviate.files.sources.base_source import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
+from weaviate.files.sources.delimited_text import delimited_rows, find_layout, settle_quoting
+from weaviate.files.sources.excel_sheets import EscapedCell, find_sheet_header, sheet_names, sheet_rows
+from weaviate.files.sources.exported_schema import read_classes, schema_path
+from weaviate.files.sources.given_vectors import refuse_misnamed_vectors
+from weaviate.files.sources.header_detection import check_chosen_columns, has_columns
+from weaviate.files.sources.input_bytes import STANDARD_INPUT, InputText, open_input
+from weaviate.files.sources.json_records import check_single_object, json_records
+from weaviate.files.sources.table_sources import ParquetSource
+from weaviate.files.values.column_names import name_key
+from weaviate.types import is_mapping, is_object
+from weaviate.warnings import warn_caller
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from weaviate.files.sources.base_source import Columns
+    from weaviate.files.sources.delimited_text import Layout
+    from weaviate.files.sources.header_detection import Header
+    from weaviate.types import JsonObject
+
+_PART_CHARACTERS = 2**20
+"""A part ends after about this many characters, so that long rows are read in smaller parts."""
+
+_ENDINGS = {
+    **dict.fromkeys([".csv", ".tsv", ".tab"], "csv"),
+    **dict.fromkeys([".json", ".jsonl", ".ndjson"], "json"),
+    **dict.fromkeys([".xlsx", ".xlsm"], "excel"),
+    ".parquet": "parquet",
+    ".txt": "text",
+}
+_ARGUMENTS = ("uuid", "vector", "tenant", "if_exists", "progress", "total", "objects_per_minute")
+_READABLE = ".csv, .tsv, .txt, .json, .jsonl, .xlsx or .parquet, and texts also in .gz"
+
+
+def file_kind(path: str) -> str:
+    """Return "csv", "json", "excel" or "parquet" from a file's extension. Folders and URLs are "parquet".
+
+    Returns "text" for .txt files and standard input, whose format is detected from the content.
+    """
+    if path == STANDARD_INPUT:
+        return "text"
+    if "://" in path or Path(path).is_dir():
+        return "parquet"
+    kind = _ENDINGS.get(Path(path.lower().removesuffix(".gz")).suffix)
+    if kind is None:
+        raise FileError(f"{path} must end in {_READABLE}")
+    if not Path(path).exists():
+        raise FileNotFoundError(f"the file {path} does not exist")
+    return kind
+
+
+def check_options(options: FileOptions) -> None:
+    """Raise `FileError` or `TypeError` if an option has an invalid value, and warn about unknown options."""
+    known = [*FileOptions.__annotations__, *_ARGUMENTS]
+    for name, value in options.items():
+        if name not in known:
+            refuse_misnamed_vectors(name, value)
+            warn_caller(f"The option {name!r} does not exist and is ignored{did_you_mean(name, known)}", UserWarning)
+    if (decimal := options.get("decimal")) not in {None, ".", ","}:
+        raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
+    if (order := options.get("date_order")) not in {None, "dmy", "mdy"}:
+        raise FileError(f"the order of day and month must be dmy or mdy, and not {order!r}", "date_order", "dmy")
+    if (lines := options.get("skip_lines") or 0) < 0:
+        raise FileError(f"the number of lines before the header must be 0 or more, and not {lines}", "skip_lines", 0)
+    rename: object = options.get("rename") or {}
+    if not (is_mapping(rename) and all(isinstance(new, str | None) for new in rename.values())):
+        raise TypeError(
+            f"rename must be a dict of columns and their properties, or None to drop one: {rename!r} was given"
+        )
+
+
+class _TextFile:
+    """A text file that is opened more than once: for the survey (`in_advance=True`), and then for the import."""
+
+    def __init__(self, path: str, encoding: str | None) -> None:
+        self.input = open_input(path)
+        self._encoding = encoding
+
+    def open(self, *, in_advance: bool) -> InputText:
+        file = self.input.survey() if in_advance else self.input.open()
+        return InputText(file, self._encoding, is_strict=in_advance)
+
+    def part_size(self, size: int, *, in_advance: bool) -> int:
+        """Return the number of rows to read at a time: `size`, or 1 from a pipe, so that no row is delayed."""
+        return 1 if self.input.is_cut and not in_advance else size
+
+
+class CellSource(Source):
+    """The base of CSV and Excel sources, which have a header and rows of strings."""
+
+    is_file = has_cells = True
+
+    def __init__(self, header: Header, null: str | None) -> None:
+        self.names = header.names
+        self._header = header
+        self._null = null
+
+    @abstractmethod
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
+        """Yield the rows below the header in lists of up to `size`.
+
+        Each row is its line number with a list of cells or a `RecordError`. `in_advance` is True for the survey.
+        """
+
+    def survey(self, columns: Columns) -> None:
+        self.count = self.skipped_count = len(self._header.titles)
+        for some in self.cells(SURVEYED_ROWS, in_advance=True):
+            self.count += len(some)
+            part = self._validated_part(some)
+            self.skipped_count += len(part.skipped)
+            lines = [line for line, row in zip(part.lines, part.rows, strict=True) if row.__class__ is list]
+            rows = [row for row in part.rows if row.__class__ is list]
+            for name, cells in zip(self.names, zip(*rows, strict=True), strict=False):
+                columns(name).add_cells(lines, cells)
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        if self._header.titles:
+            reason = f"above the header in line {self._header.line}"
+            yield Part([], skipped=[SkippedRow(line, reason) for line in self._header.titles])
+        names = self.names
+        for part in map(self._validated_part, self.cells(size, in_advance=False)):
+            part.rows = [dict(zip(names, row)) if row.__class__ is list else row for row in part.rows]  # noqa: B905
+            yield part
+
+    def _validated_part(self, some: list[tuple[int, Any]]) -> Part:
+        """Return a `Part` (a chunk of rows) whose rows have one cell for each column.
+
+        Empty rows are skipped. A row with the wrong number of cells becomes a `RecordError`.
+        """
+        width = len(self.names)
+        null = self._null
+        rows = list[Any]()
+        lines = list[int]()
+        skipped = list[SkippedRow]()
+        for line, cells in some:
+            row = cells
+            if cells.__class__ is list:
+                if null and null in cells:
+                    cells[:] = ["" if cell == null else cell for cell in cells]
+                if not (cells and cells[0].strip()) and not any(map(str.strip, cells)):
+                    skipped.append(SkippedRow(line, "no values"))
+                    continue
+                if len(cells) > width and not any(map(str.strip, cells[width:])):
+                    del cells[width:]
+                if len(cells) != width:
+                    row = RecordError(f"{len(cells)} cells in a file with {width} columns", cells)
+            rows.append(row)
+            lines.append(line)
+        return Part(rows, lines, (), skipped)
+
+
+def _chunks(records: Iterator[tuple[int, Any]], size: int, text: InputText | None) -> Iterator[list[tuple[int, Any]]]:
+    """Group records into lists of up to `size`. A list also ends after about `_PART_CHARACTERS` of `text`."""
+    some: list[tuple[int, Any]] = []
+    end = _PART_CHARACTERS
+    for record in records:
+        some.append(record)
+        if len(some) == size or (text is not None and text.characters > end):
+            yield some
+            some = []
+            end = _PART_CHARACTERS + (text.characters if text else 0)
+    if some:
+        yield some
+
+
+class DelimitedSource(CellSource):
+    """Reads the rows of an import from a CSV file, or from a text file with another separator, such as tabs."""
+
+    def __init__(self, file: _TextFile, options: FileOptions, properties: Collection[str]) -> None:
+        layout = _find_csv_layout(file, options, properties)
+        if layout.separator == "\t" and options.get("quoting") is None:
+            with file.open(in_advance=True) as text:
+                layout = settle_quoting(text, layout)
+        super().__init__(layout.header, options.get("null"))
+        self._file = file
+        self._layout = layout
+        self.separator = layout.separator
+        self.notes = layout.notes
+        self.is_like_export = layout.separator == "," and layout.has_crlf
+
+    def older_cells(self, row: JsonObject) -> dict[str, str]:
+        if self._layout.has_quotes:
+            return {}
+        return {name: cell[1:-1].replace('""', '"') for name, cell in row.items() if cell[:1] == cell[-1:] == '"'}
+
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
+        with self._file.open(in_advance=in_advance) as text:
+            size = self._file.part_size(size, in_advance=in_advance)
+            yield from _chunks(delimited_rows(text, self._layout), size, text)
+
+
+def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collection[str]) -> Layout:
+    """Return the layout of a CSV file: its separator, its header and the lines to skip.
+
+    If the detected header contains the names in the option `columns`, that header is used. Otherwise, a given `columns`
+    is taken as the names of the columns of a file without a header.
+    """
+    if columns := options.get("columns"):
+        layout = None
+        with suppress(FileError), file.open(in_advance=True) as text:
+            layout = find_layout(text, {**options, "columns": None}, properties)
+        if layout and has_columns(layout.header, columns):
+            return layout
+        if layout:
+            check_chosen_columns(layout.header, columns)
+    with file.open(in_advance=True) as text:
+        return find_layout(text, options, properties)
+
+
+class SheetSource(CellSource):
+    """Reads the rows of an import from one sheet of an Excel file."""
+
+    is_sheet = is_like_export = True
+
+    def __init__(self, path: str, options: FileOptions) -> None:
+        sheets = sheet_names(path)
+        wanted = options.get("sheet")
+        choices = {str(number): name for number, name in enumerate(sheets, 1)}
+        if isinstance(wanted, str):
+            choices |= {name.casefold(): name for name in sheets}
+        sheet = choices.get("1" if wanted is None else str(wanted).casefold())
+        if sheet is None:
+            raise FileError(f"the file has no sheet {wanted!r}, it has {', '.join(sheets)}")
+        renamed = options.get("rename") or {}
+        header = find_sheet_header(path, sheet, options.get("skip_lines"), renamed, options.get("columns"))
+        super().__init__(header, options.get("null"))
+        self._path = path
+        self._sheet = sheet
+        if len(sheets) > 1 and wanted is None:
+            text = f"the file has {len(sheets)} sheets, and only the first is read: {sheet}. For another"
+            self.notes = [Note(text, "sheet", sheets[1])]
+
+    def older_cells(self, row: JsonObject) -> dict[str, str]:
+        return {name: cell.written for name, cell in row.items() if isinstance(cell, EscapedCell)}
+
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
+        del in_advance
+        width = len(self.names)
+        rows = sheet_rows(self._path, self._sheet)
+        below = ((line, cells + [""] * (width - len(cells))) for line, cells in rows if line > self._header.line)
+        return _chunks(below, size, None)
+
+
+class JsonSource(Source):
+    """A file of JSON lines, or a JSON file with a list of objects."""
+
+    is_file = reads_rows_key = has_removals = True
+
+    def __init__(self, path: str, file: _TextFile, rows_key: str | None, properties: Collection[str]) -> None:
+        self._file = file
+        self._rows_key = rows_key
+        self._properties = set(map(name_key, properties))
+        self._has_lines = path.lower().removesuffix(".gz").endswith((".jsonl", ".ndjson", STANDARD_INPUT))
+
+    def survey(self, columns: Columns) -> None:
+        self.count = 0
+        last = None
+        for part in self._parts(SURVEYED_ROWS, in_advance=True):
+            self.count += len(part.rows)
+            if part.shard is None:
+                survey_rows(self.edit_rows(part.rows), columns)
+                last = part.rows[-1]
+            self.has_failed_rows |= _is_failed_row(part.rows[0])
+        is_single = self.count == 1 and self._rows_key is None and _first_character(self._file) == "{"
+        if is_single and is_object(last) and self._properties.isdisjoint(map(name_key, last)):
+            try:
+                self.notes = check_single_object(last)
+            except FileError as error:
+                if not self._has_lines:  # in JSON lines, a line is always a row
+                    raise
+                self.notes = [error.note]
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        return self._parts(size, in_advance=False)
+
+    def _parts(self, size: int, *, in_advance: bool) -> Iterator[Part]:
+        with self._file.open(in_advance=in_advance) as text:
+            records = json_records(text, self._rows_key, is_cut=in_advance and self._file.input.is_cut)
+            for some in _chunks(records, self._file.part_size(size, in_advance=in_advance), text):
+                if [row for _, row in some if row.__class__ is dict and ABOUT in row]:
+                    yield from (_part_with_additional(line, row) for line, row in some)
+                else:
+                    yield Part([row for _, row in some], [line for line, _ in some])
+
+
+def _is_failed_row(row: Any) -> bool:
+    """Return True for a row that `weaviate import --failed` wrote, which has its reason in `_additional`."""
+    return is_object(row) and is_object(row.get(ABOUT)) and "error" in row[ABOUT]
+
+
+def _part_with_additional(line: int, row: Any) -> Part:
+    """Wrap one row in a `Part` (a chunk of rows), and turn the uuid and vectors in its `_additional` into columns.
+
+    In a file of failed objects, `_additional` also names the class and the tenant, which become the part's `shard`.
+    """
+    about = row.get(ABOUT) if is_object(row) else None
+    if not is_object(about):
+        return Part([row], [line])
+    name = about.get("class")
+    tenant = about.get("tenant")
+    shard = None
+    if name and isinstance(name, str):
+        shard = (name, str(tenant) if tenant else None)
+    return Part([with_additional(row)], [line], shard=shard)
+
+
+def open_file(path: str, options: FileOptions, properties: Collection[str]) -> Source:
+    """Detect the format of a file, and return its source. `properties` are the property names of the class.
+
+    The source also gets the class definitions from the file's `.schema.json`, if there is one.
+    """
+    kind = file_kind(path)
+    if kind == "parquet":
+        return ParquetSource(path)
+    source: Source
+    if kind == "excel":
+        source = SheetSource(path, options)
+    else:
+        file = _TextFile(path, options.get("encoding"))
+        if kind == "json" or (kind == "text" and _first_character(file) in "{["):
+            source = JsonSource(path, file, options.get("rows_key"), properties)
+        else:
+            source = DelimitedSource(file, options, properties)
+        source.is_cut = file.input.is_cut
+    if path != STANDARD_INPUT and not options.get("schema"):
+        schema_file = schema_path(path)
+        if schema_file.is_file():
+            content = schema_file.read_bytes()
+            if b'"classes"' in content[:100] or b'"dataType"' in content:  # a JSON Schema may have this name too
+                source.classes = read_classes(content, str(schema_file))
+    return source
+
+
+def _first_character(file: _TextFile) -> str:
+    with file.open(in_advance=True) as text:
+        return text.first_character()

@@ -1,0 +1,113 @@
+"""Finds the header of a table, which may come after title lines or comments."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate._core.hints import did_you_mean
+from weaviate.files.import_report import FileError
+from weaviate.files.values.column_names import is_unnamed, name_key
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+Line = tuple[int, list[str]]
+"""The number of a line and its cells."""
+
+_TITLE_WIDTH = 3
+"""In a table with at least this many columns, a line with only one non-empty cell is a title and not a header."""
+
+
+class Header(NamedTuple):
+    """The column names of a table. A column without a name is named by its position, such as `column 3`.
+
+    `line` is the number of the line with the names. If the file has no header, it is the number of skipped lines, or 0.
+    """
+
+    line: int
+    names: list[str]
+    titles: Sequence[int] = ()
+    """The numbers of the lines above the header that were skipped as titles."""
+
+
+def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: bool) -> Header | None:
+    """Return the header from the first row that is not a title, or None if all rows are empty.
+
+    `renamed` are the columns that the user renames. `is_given` is True if the user has said that the first row is the
+    header. Raises `FileError` if it is unclear which row is the header.
+    """
+    filled = [(line, cells) for line, cells in rows if any(cell.strip() for cell in cells)]
+    if not filled:
+        return None
+    width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
+    width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
+    for line, cells in filled:
+        filled_cells = sum(1 for cell in cells if cell.strip())
+        is_title = filled_cells == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
+        if is_given or (len(cells) >= width and not is_title):
+            return Header(line, _names(cells, line, renamed), [above for above, _ in filled if above < line])
+        if not is_title:
+            other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
+            raise FileError(
+                f"line {line} has {len(cells)} cells and line {other} has {len(wide)}: is line {line} the header? "
+                "Give the number of lines before the header",
+                "skip_lines",
+                other - 1,
+            )
+    line, cells = filled[0]
+    return Header(line, _names(cells, line, renamed))
+
+
+def has_columns(header: Header, columns: Sequence[str]) -> bool:
+    """Return True if a header has all the names in the option `columns`, so that the option selects from them.
+
+    Otherwise the file has no header, and the option names its columns. A line with a single cell is never taken for a
+    header, because a list of words may begin with the word that names its column.
+    """
+    names = set(map(name_key, header.names))
+    return len(header.names) > 1 and names.issuperset(map(name_key, columns))
+
+
+def check_chosen_columns(header: Header, columns: Sequence[str]) -> None:
+    """Raise `FileError` if `columns` is meant to select from this header, but has a name that the header lacks.
+
+    That is the case if the header has some of the names or a similar one, and `columns` can't name all columns of the
+    file, because their numbers differ.
+    """
+    names = set(map(name_key, header.names))
+    unknown = [name for name in columns if name_key(name) not in names]
+    width = _used_width(["" if is_unnamed(name) else name for name in header.names])
+    if not unknown or len(columns) in range(width, len(header.names) + 1):
+        return
+    hint = did_you_mean(unknown[0], header.names)
+    if len(unknown) < len(columns) or (hint and len(columns) < width):
+        problem = f"columns: the file has no column {unknown[0]!r}{hint or '.'}"
+        raise FileError(f"{problem} It has {', '.join(header.names)}")
+
+
+def _used_width(cells: Sequence[str]) -> int:
+    """Return the number of cells, not counting empty cells at the end."""
+    return max((index for index, cell in enumerate(cells, 1) if cell.strip()), default=0)
+
+
+def _names(cells: Sequence[str], line: int, renamed: Collection[str]) -> list[str]:
+    """Return the column names for the cells of a header line. Raises `FileError` for duplicate names."""
+    numbers = [column_number(index) for index in range(1, len(cells) + 1)]
+    names = [
+        number if number in renamed else cell.strip() or number for number, cell in zip(numbers, cells, strict=True)
+    ]
+    twice = [name for name, count in Counter(names).items() if count > 1]
+    if twice:
+        second = len(names) - names[::-1].index(twice[0])
+        raise FileError(
+            f"line {line} must have a name for each column, but two columns are called {twice[0]!r}. Name the second",
+            "rename",
+            {column_number(second): f"{twice[0]}2"},
+        )
+    return names
+
+
+def column_number(index: int) -> str:
+    """Return the name for an unnamed column at a position that counts from 1, such as `column 3`."""
+    return f"column {index}"

@@ -1,0 +1,147 @@
+"""The arguments of an import, or of an update from rows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate._core.arguments import CANONICAL_UUID, get_valid_uuid
+from weaviate._core.uuids import CONTENT
+from weaviate.files.sources import FileOptions
+from weaviate.files.sources.base_source import ROW_ERRORS
+from weaviate.files.sources.given_vectors import GivenVectors
+from weaviate.files.values.column_names import (
+    UUID_COLUMN,
+    ColumnRoles,
+    PropertyKey,
+)
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from weaviate.classes.row_names import RowNames
+    from weaviate.files.sources import IfExists, UuidSource, VectorSource
+    from weaviate.types import ClassName
+
+
+@dataclass(frozen=True, slots=True)
+class ImportRequest:
+    """The arguments of an import, or of an update from rows.
+
+    `class_name` is empty if each row has to name its class, as the rows in a file of failed objects do.
+    """
+
+    class_name: str
+    uuid: UuidSource | PropertyKey = None
+    vector: VectorSource = None
+    tenant: str | None = None
+    options: FileOptions = field(default_factory=FileOptions)
+    given_class: ClassName | None = None
+    """The class as the user gave it. A typed class knows the properties for the fields of pydantic models."""
+    is_tenant_implied: bool = False
+    """True if the call names no tenant and uses the client's. Objects that were read from another tenant then fail."""
+    if_exists: IfExists = "replace"
+    patches: bool = False
+    """True for the rows of an update."""
+    creates: bool = True
+    """False for an update without `upsert`, which creates no objects."""
+
+    row_names: RowNames | None = None
+    """Maps the keys of rows to the properties of a typed class, and checks them. None without a typed class."""
+    is_strict: bool = False
+    """True with `validation="schema"`."""
+
+    given_vectors: GivenVectors = field(init=False)
+    """The lists and matrices in `vector`."""
+
+    def __post_init__(self) -> None:
+        uuid = cast("object", self.uuid)
+        if not (uuid is None or callable(uuid) or isinstance(uuid, (str, Mapping, PropertyKey))):
+            raise TypeError(
+                "uuid must be the name of a key or column, or a function that takes an object, "
+                f"{type(self.uuid).__name__} was given: add each uuid to its row, or return it from a function"
+            )
+        object.__setattr__(self, "given_vectors", GivenVectors(self.vector))
+        if self.if_exists not in {"replace", "skip"}:
+            raise ValueError(f'if_exists must be "replace" or "skip", {self.if_exists!r} was given')
+
+    @property
+    def defers_vectors(self) -> bool:
+        """True if the user's `vector` function is called only after a look-up has shown that the row is new."""
+        return self.if_exists == "skip" and callable(self.vector)
+
+    @property
+    def has_functions(self) -> bool:
+        """True if the user passed a function as `uuid` or as `vector`."""
+        return callable(self.uuid) or callable(self.vector)
+
+    def finds_by_key(self, typed: Any) -> bool:
+        """Return True if an update finds a typed object by the key that `uuid=` names, and not by its own uuid.
+
+        An object that was read from the server is always found by its own uuid.
+        """
+        from weaviate.classes.record import given_uuid, knows_uuid
+
+        if self.uuid in (None, UUID_COLUMN, CONTENT) or callable(self.uuid):
+            return False
+        return not knows_uuid(typed) or given_uuid(typed) is not None
+
+    def compute(self, item: Any) -> tuple[Any, Any]:
+        """Call the user's `uuid` and `vector` functions for a row, and return both results.
+
+        A result is None if there is no such function, or if the vector is computed later. If a function raises an
+        error that fails only this row, the exception is returned in place of the uuid.
+        """
+        try:
+            vector = self.vector(item) if callable(self.vector) and self.if_exists != "skip" else None
+            uuid = self.uuid(item) if callable(self.uuid) else None
+            is_ready = uuid is None or (uuid.__class__ is str and CANONICAL_UUID.fullmatch(uuid))
+            if not is_ready:
+                uuid = get_valid_uuid(cast("str", uuid))
+        except ROW_ERRORS as error:
+            return error, None
+        return uuid, vector
+
+    @property
+    def roles(self) -> ColumnRoles:
+        """The options `uuid`, `vector`, `columns` and `rename`, in one normalized form."""
+        key = self.uuid if isinstance(self.uuid, PropertyKey) else None
+        in_python = self.row_names.in_python if self.row_names else {}
+        rename = self.options.get("rename") or {}
+        renamed = {old: new for old, new in rename.items() if new is not None}
+        dropped = [old for old, new in rename.items() if new is None]
+        columns = self.options.get("columns")
+        selected = [] if columns is None else list(columns)
+        return ColumnRoles(
+            self._key_column(), self._vector_columns(), renamed, in_python, key, selected or None, dropped
+        )
+
+    def _key_column(self) -> str | None:
+        """Return the column that `uuid` names, "" if uuids come from no column, or None for the default column."""
+        if isinstance(self.uuid, PropertyKey):
+            return self.uuid.name
+        if self.uuid == CONTENT or callable(self.uuid):
+            return ""
+        return self.uuid
+
+    def _vector_columns(self) -> Mapping[str, str] | None:
+        """Return the columns that `vector` names, by vector name, or None for the default columns."""
+        vector: object = self.vector
+        if vector is None:
+            return None
+        if is_mapping(vector):
+            return {name: column for name, column in vector.items() if isinstance(column, str)}
+        return {"": vector} if isinstance(vector, str) else {}
+
+
+def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:
+    """Normalize the argument `uuid`: a typed property such as `Article.isbn` becomes a `PropertyKey`.
+
+    Other values are returned unchanged. Raises if the property does not belong to the class.
+    """
+    if uuid is None or isinstance(uuid, str) or not hasattr(type(uuid), "path"):
+        return cast("UuidSource", uuid)
+    from weaviate.classes.row_names import key_property
+
+    found = key_property(uuid, class_name)
+    return PropertyKey(found.name, found.attribute)

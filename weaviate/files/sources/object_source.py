@@ -1,0 +1,363 @@
+"""Turns dicts, dataclasses, attrs objects, pydantic models and objects of typed classes into rows."""
+
+from __future__ import annotations
+
+from collections import UserList, deque
+from collections.abc import Mapping, Sized
+from copy import deepcopy
+from dataclasses import asdict, fields, is_dataclass
+from datetime import date, datetime
+from itertools import chain
+from time import monotonic
+from typing import TYPE_CHECKING, Any, cast
+from uuid import UUID
+
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import ABOUT, section
+from weaviate._core.objects import vector_column, vectors_of
+from weaviate._core.uuids import is_uuid
+from weaviate.data.object_origin import check_tenant, is_stored_object
+from weaviate.data.objects import class_and_properties, typed_object
+from weaviate.data.user_models import is_pydantic, model_properties, own_uuid
+from weaviate.files.sources.base_source import (
+    PART_BYTES,
+    ROW_ERRORS,
+    SURVEYED_ROWS,
+    Part,
+    Source,
+    size_of,
+    survey_rows,
+    with_additional,
+)
+from weaviate.files.values.column_names import UUID_COLUMN, PropertyKey
+from weaviate.files.values.table_cells import PLAIN_TYPES, from_database, plain_value, references
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Iterator
+
+    from weaviate.files.sources.base_source import Columns
+    from weaviate.files.sources.import_request import ImportRequest
+    from weaviate.types import ClassName, JsonObject
+
+
+class ObjectSource(Source):
+    """An import source for an iterable of Python objects.
+
+    A list or another in-memory container is read twice: for the survey, and for the import. Any other iterable is a
+    stream, which is read once through `RowGroups`.
+    """
+
+    had_nulls = has_removals = True
+
+    takes_stored_objects = True
+    """True if a dict with `class`, `id` and `properties` is read as a whole object, as the server returns it.
+
+    False if the class has a property named `properties`, because an ordinary row could then look the same.
+    """
+
+    def __init__(self, objects: Any, request: ImportRequest) -> None:
+        objects = list(objects) if _is_container(objects) else objects
+        if is_list_or_tuple(objects) and objects and is_batch(objects[0]):
+            objects = list(chain.from_iterable(objects))
+        self.objects: Any = objects
+        self._request = request
+        self._class_name = request.given_class or request.class_name
+        self._tenant = request.tenant
+        self._checks_tenant = request.is_tenant_implied and request.tenant is not None
+        self.count = len(objects) if isinstance(objects, Sized) else None
+        self.is_stream = self.is_cut = not issubclass(self.objects.__class__, (list, tuple))
+
+    def first_row(self) -> JsonObject:
+        row = None if self.is_stream or not self.count else self.row_of(self.objects[0])
+        return row if is_object(row) else {}
+
+    def survey(self, columns: Columns) -> None:
+        if self.is_stream:
+            return
+        for start in range(0, len(self.objects), SURVEYED_ROWS):
+            items = self.objects[start : start + SURVEYED_ROWS]
+            rows = [item if is_plain_row(item) else self.row_of(item) for item in items]
+            if not survey_rows(self.edit_rows(rows), columns) and not isinstance(items[0], Mapping):
+                return  # the class has all fields of these objects, and later objects have the same fields
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        for start in range(0, len(self.objects), size):
+            items = self.objects[start : start + size]
+            if typed_object(items[-1]):  # it may refer to an earlier one, which needs its uuid first
+                yield from (Part([self.row_of(item)], (), (item,)) for item in items)
+            else:
+                yield Part(list(map(self.row_of, items)), (), items)
+
+    def row_of(self, item: Any) -> JsonObject | Exception:
+        """Convert an object to a row. If that fails, return the exception instead of raising it."""
+        if item.__class__ is dict and PLAIN_TYPES.issuperset(map(type, item.values())):
+            row: JsonObject = item
+            return row
+        try:
+            if self._checks_tenant:
+                check_tenant(item, self._tenant)
+            row = self._changes(item) if self._request.patches else self._values(item)
+        except ROW_ERRORS as error:
+            return error
+        return with_additional(row) if ABOUT in row else row
+
+    def _changes(self, item: Any) -> JsonObject:
+        """Convert an object to the row of an update, including its key from `_additional` or from an attribute."""
+        if typed_object(item):  # it knows its changes
+            return self._values(item) if self._request.finds_by_key(item) else {}
+        if is_pydantic(item) and not self._request.creates:
+            row = _from_mapping(model_properties(item, self._class_name, only_given=True))
+        else:
+            row = self._values(item)
+        key = self._request.uuid or UUID_COLUMN
+        key = key.column(row, {}) if isinstance(key, PropertyKey) else key
+        if isinstance(key, str) and row.get(key) is None:
+            found = section(row, ABOUT).get(key) if is_mapping(item) else getattr(item, key, None)
+            row |= {} if found is None else {key: found}
+        return row
+
+    def _flattened(self, row: JsonObject) -> JsonObject:
+        """Convert a whole object as the server returns it to a flat row with its id, properties and vectors."""
+        key = {UUID_COLUMN: row["id"]} if self._request.uuid in (None, UUID_COLUMN) else {}
+        vectors = {f"{ABOUT}.{vector_column(name)}": vector for name, vector in vectors_of(row).items()}
+        return {**key, **row["properties"], **vectors}
+
+    def _values(self, item: Any) -> JsonObject:
+        """Return the fields of a dict, a typed object, a dataclass or another supported object as a new dict."""
+        if type(item) is dict or isinstance(item, Mapping):
+            row = _from_mapping(cast("Mapping[str, Any]", item))
+            return self._flattened(row) if self.takes_stored_objects and _is_whole_object(row) else row
+        if typed_object(item):
+            _, properties = class_and_properties(item, class_name_of(self._class_name), self._tenant)
+            uuid = own_uuid(item) if self._request.uuid in (None, UUID_COLUMN) else None
+            return {**properties, UUID_COLUMN: uuid} if uuid else {**properties}
+        if is_dataclass(item) and not isinstance(item, type):
+            row = {field.name: getattr(item, field.name) for field in fields(item)}
+            return row if all(map(_is_flat, row.values())) else from_database(asdict(item))
+        return _from_other(item, self._class_name)
+
+
+def is_plain_row(item: Any) -> bool:
+    """Return True for a dict that can be used as a row directly.
+
+    Query results with `_additional`, and whole objects with `properties`, must go through `row_of` instead.
+    """
+    return item.__class__ is dict and ABOUT not in item and not ("properties" in item and is_stored_object(item))
+
+
+def is_batch(item: object) -> bool:
+    """Return True for an `ObjectBatch`, which exports yield.
+
+    This checks the name of the type, because importing the type would load the query builder.
+    """
+    return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")
+
+
+def _is_whole_object(row: JsonObject) -> bool:
+    """Return True for an object as the server returns it: with a class name, a uuid and a dict of properties."""
+    return (
+        is_stored_object(row)
+        and is_object(row["properties"])
+        and is_uuid(row["id"])
+        and str(row["class"])[:1].isupper()
+    )
+
+
+def _is_container(objects: object) -> bool:
+    """Return True for in-memory containers other than lists and tuples, such as sets, deques and arrays.
+
+    These are safe to copy into a list. Other iterables may load or compute their items on each pass.
+    """
+    kind = type(objects)
+    is_array = kind.__name__ in {"ndarray", "Series"} and hasattr(kind, "__array__")
+    return is_array or issubclass(kind, (deque, set, frozenset, UserList, type(dict[str, Any]().values())))
+
+
+def _is_flat(value: Any) -> bool:
+    """Return True for a plain scalar or a list of plain scalars, which need no slow recursive conversion."""
+    return type(value) in PLAIN_TYPES or (is_list(value) and PLAIN_TYPES.issuperset(map(type, value)))
+
+
+def _from_other(item: Any, class_name: ClassName) -> JsonObject:
+    """Convert an attrs object, a pandas row or a pydantic model to a dict. Raises `TypeError` for other objects."""
+    if hasattr(item, "__attrs_attrs__"):
+        import attrs
+
+        return cast("JsonObject", from_database(attrs.asdict(item)))
+    if callable(getattr(item, "to_dict", None)):  # a row of a pandas dataframe
+        return {name: None if _is_missing(cell) else plain_value(cell) for name, cell in item.to_dict().items()}
+    if is_pydantic(item):
+        return _from_mapping(model_properties(item, class_name))
+    raise TypeError(
+        f"expected a dict, a dataclass, an attrs object or a pydantic model, {type(item).__name__} was given"
+    )
+
+
+def _from_mapping(item: Mapping[str, Any]) -> JsonObject:
+    """Copy a mapping, converting pandas timestamps, lists of beacons, decimals and bytes, as in a dataframe."""
+    row = dict(item)
+    for name, value in item.items():
+        if type(value) in PLAIN_TYPES:
+            continue
+        if isinstance(value, datetime) and type(value) is not datetime:
+            row[name] = None if _is_missing(value) else plain_value(value)
+        elif type(value) is list and (found := references(value)):
+            row[name] = found
+        else:
+            row[name] = from_database(value)
+    return row
+
+
+def _is_missing(value: Any) -> bool:
+    """Return True for None, NaN, NaT and NA, which are the empty cells of pandas."""
+    if value is None or type(value).__name__ == "NAType":
+        return True
+    different = value != value  # noqa: PLR0124 - NaN and NaT don't equal themselves
+    return different is True or (type(different).__name__ == "bool" and bool(different))
+
+
+def detached(value: Any) -> Any:
+    """Return a deep copy of a value that is buffered, because a generator may reuse the same dict or array.
+
+    If the value can't be copied deeply, a dict is copied shallowly, and any other value is returned as it is.
+    """
+    if type(value) in PLAIN_TYPES or isinstance(value, Exception):
+        return value
+    try:
+        return _copy(value)
+    except (TypeError, RuntimeError):  # it contains itself, or is a tensor with gradients
+        return dict(value) if is_object(value) else value
+
+
+def _copy(value: Any) -> Any:
+    if _is_flat(value):
+        return list(value) if is_list(value) else value
+    return {name: _copy(item) for name, item in value.items()} if is_object(value) else deepcopy(value)
+
+
+# Grouping of single objects into parts. The overhead of each part is about the time for two rows.
+
+
+PART_ROWS = 50
+
+_IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
+_MAX_WAIT_SECONDS = 0.1
+
+
+class RowGroups:
+    """Collects objects that arrive one at a time into parts, which are chunks of consecutive rows.
+
+    A generator or a function may reuse the same dict or array for its next row. So a row stays buffered only if this
+    class has copied it. A row that was not copied is the last row of its part. A part also ends where a batch is full.
+    The user's `uuid` and `vector` functions are called before the next object is read.
+    """
+
+    def __init__(self, row_of: Callable[[Any], Any], request: ImportRequest, batch_size: int | None) -> None:
+        self._row_of = row_of
+        self._batch_size = batch_size or PART_ROWS
+        self._compute = request.compute if request.has_functions else None
+        self._rows = list[Any]()
+        self._items = list[Any]()
+        self._computed = list[Any]()
+        self._count = 0
+        self._bytes = 0
+        self._deadline = monotonic() + _MAX_WAIT_SECONDS
+        self._keeps_items = request.defers_vectors
+
+    def add(self, item: Any) -> bool:
+        """Add an object. Return True if the caller must `take` and process the buffered rows before the next object."""
+        row = self._plain_copy(item) if is_plain_row(item) else None
+        kept = row
+        can_wait = row is not None
+        if row is None:
+            row = self._row_of(item)
+            kept = detached(item) if self._keeps_items else item
+            is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
+            # A typed object is not buffered, because the next object may refer to it.
+            can_wait = is_flat and row is not item and not typed_object(item)
+            flat: Any = row
+            self._bytes += (
+                sum(len(each) for each in flat.values() if each.__class__ is str) if is_flat else size_of(row)
+            )
+        if self._compute:
+            uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
+            if vector is not None and can_wait:
+                copy = _copy_of_row(vector)
+                if copy is None:
+                    can_wait = False
+                else:
+                    vector = copy
+            self._computed.append((uuid, vector))
+        self._items.append(kept)
+        self._rows.append(row)
+        self._count += 1
+        # The remainder is 0 at the end of a batch, and after every `PART_ROWS` rows within a batch.
+        has_room = can_wait and self._count % self._batch_size % PART_ROWS and self._bytes < PART_BYTES
+        return not has_room or monotonic() > self._deadline
+
+    def _plain_copy(self, item: JsonObject) -> JsonObject | None:
+        """Return a copy of a dict row, and add its size to the count of buffered bytes in the same pass.
+
+        Returns None if the row has a value that `_copy_of_row` can't copy.
+        """
+        row = item.copy()
+        size = 0
+        for name, value in item.items():
+            if value.__class__ is str:
+                size += len(value)
+            elif value.__class__ not in _IMMUTABLE:
+                try:
+                    row[name] = _copy_of_row(value)
+                except RecursionError:
+                    return None
+                if row[name] is None:
+                    return None
+                size += size_of(value)
+        self._bytes += size
+        return row
+
+    def take(self) -> Part:
+        """Return the buffered rows as a `Part` (a chunk of rows), which may be empty, and start a new buffer."""
+        part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes)
+        self._rows = []
+        self._items = []
+        self._computed = []
+        self._deadline = monotonic() + _MAX_WAIT_SECONDS
+        self._bytes = 0
+        return part
+
+    def parts(self, objects: Iterable[Any]) -> Iterator[Part]:
+        """Yield the rows of all objects in chunks. If the iterable raises, first yield the buffered rows."""
+        try:
+            for item in objects:
+                if item.__class__ is not dict and is_batch(item):
+                    yield from (self.take() for each in item if self.add(each))
+                elif self.add(item):
+                    yield self.take()
+        finally:
+            if self._rows:  # always empty if the caller closes this generator
+                yield self.take()
+
+
+def _copy_of_row(value: Any) -> Any:
+    """Copy a dict, a list or a numpy array quickly. Returns None if it has values that need a conversion."""
+    kind = value.__class__
+    if kind is dict:
+        copy = value.copy()
+        for name, item in value.items():
+            if item.__class__ not in _IMMUTABLE:
+                copy[name] = found = _copy_of_row(item)
+                if found is None:
+                    return None
+        return copy
+    if kind is list or kind is tuple:
+        if not value or value[0].__class__ in _IMMUTABLE:
+            is_plain = from_database(value) is value or _IMMUTABLE.issuperset(map(type, value))
+            return value[:] if is_plain and not references(value) else None
+        copy = list(map(_copy_of_row, value))
+        return None if any(item is None for item in copy) else copy
+    if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject:
+        return value.copy()
+    return None

@@ -1,0 +1,356 @@
+"""Import sources for dataframes, Arrow tables and Parquet files. They convert a limited number of rows at a time."""
+
+from __future__ import annotations
+
+import math
+import re
+from abc import abstractmethod
+from collections.abc import Sized
+from datetime import date
+from functools import partial
+from importlib.util import find_spec
+from itertools import chain, groupby, islice, repeat
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import UUID
+
+from weaviate._core.definitions import ABOUT, properties_by_name
+from weaviate.files.import_report import Note
+from weaviate.files.sources.base_source import PART_BYTES, Part, Source, size_of, with_additional
+from weaviate.files.sources.exported_schema import METADATA_KEY, for_columns, read_classes
+from weaviate.files.values.column_names import UUID_COLUMN, property_name
+from weaviate.files.values.table_cells import (
+    arrow_module,
+    column_values,
+    column_vectors,
+    example_of,
+    fits_property,
+    pandas_values,
+    plain_value,
+    telling_values,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+
+    from weaviate.files.sources.base_source import Columns
+    from weaviate.types import JsonObject
+
+_ROWS_AT_ONCE = 1000
+_SAMPLED_ROWS = 4
+_BUFFER_BYTES = 2**16
+_REPEATABLE_ATTRIBUTES = ("num_rows", "num_chunks", "to_frame", "iter_rows", "get_fragments")
+_POLARS_ONLY_TYPES = re.compile("Object|Int128")
+
+
+def open_table(objects: Any) -> Source | None:
+    """Return the source of a dataframe or an Arrow table, or None for other objects."""
+    if hasattr(objects, "iter_rows") and not _fits_arrow(objects):
+        return PolarsSource(objects)
+    if hasattr(objects, "itertuples") and hasattr(objects, "columns"):
+        return PandasSource(objects)
+    return ArrowSource(objects) if is_arrow(objects) else None
+
+
+def is_arrow(objects: Any) -> bool:
+    """Return True for an object that provides Arrow data: a table, a stream or a dataset."""
+    return hasattr(objects, "__arrow_c_stream__") or hasattr(objects, "to_batches")
+
+
+def _fits_arrow(frame: Any) -> bool:
+    """Return True if a polars dataframe can be read through pyarrow. That needs polars 1.3 or later."""
+    has_arrow = find_spec("pyarrow") and find_spec("numpy") and hasattr(frame, "__arrow_c_stream__")
+    return bool(has_arrow) and not _POLARS_ONLY_TYPES.search(str(frame.dtypes))
+
+
+def _unique(names: Sequence[str]) -> list[str]:
+    """Return the column names as a list. Raises `ValueError` if a name occurs twice."""
+    if len(set(names)) < len(names):
+        twice = next(name for index, name in enumerate(names) if name in names[:index])
+        raise ValueError(
+            f"two columns of the table are called {twice!r}: rename one, because an object can't have both"
+        )
+    return list(names)
+
+
+class TableSource(Source):
+    """The base of columnar sources, which convert slices of columns and then assemble the rows."""
+
+    @abstractmethod
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        """Yield the table in slices. Each slice is a dict of Python values by column, and its number of rows.
+
+        `vectors` names the columns that hold vectors.
+        """
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        line = 1
+        for columns, count in self.slices(vectors):
+            cells = zip(*columns.values(), strict=True) if columns else repeat((), count)
+            rows: Iterator[Any] = map(dict, map(zip, repeat(list(columns)), cells))
+            rows = map(with_additional, rows) if ABOUT in columns else rows
+            types = None if ABOUT in columns else {name: set(map(type, values)) for name, values in columns.items()}
+            while some := list(islice(rows, size)):
+                yield Part(some, range(line, line + len(some)) if self.is_file else (), types=types)
+                line += len(some)
+
+
+class PandasSource(TableSource):
+    """A pandas dataframe. Its cells can be any Python objects. A named index is imported as a column."""
+
+    def __init__(self, frame: Any) -> None:
+        self._frame = frame
+        self._levels: dict[str, int] = {}
+        columns = _unique(list(frame.columns))
+        taken = {property_name(str(name)) for name in columns}
+        for level, name in enumerate(frame.index.names):
+            if isinstance(name, str) and name not in columns and property_name(name) not in taken:
+                self._levels[name] = level
+                taken.add(property_name(name))
+            elif name is not None and not self._repeats_column(level, name):
+                self.notes = [*self.notes, Note(f"the index {name!r} is left out. To keep it, give it another name")]
+        self.index = list(self._levels)
+        self.names = [*self._levels, *columns]
+        self.count = len(frame)
+
+    def _repeats_column(self, level: int, name: Any) -> bool:
+        """Return True if a level of the index has the same name and the same values as a column."""
+        frame = self._frame
+        return name in frame.columns and bool(frame[name].array.equals(frame.index.get_level_values(level).array))
+
+    def first_row(self) -> JsonObject:
+        return {name: self._values(self._frame.iloc[:1], name)[0] for name in self.names} if self.count else {}
+
+    def survey(self, columns: Columns) -> None:
+        for name in self.names:
+            if not isinstance(name, str):  # pyright: ignore[reportUnnecessaryIsInstance]
+                continue
+            column = columns(name)
+            kind: Any = None if name in self._levels else self._frame[name].dtype
+            is_uniform = kind is not None and (kind.kind in "biufM" or kind.name in {"str", "string"})
+            for rows in self._frames():
+                column.add(self._values(rows, name))
+                if not column.is_open or (is_uniform and column.is_decided):
+                    break
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        del vectors
+        return (({name: self._values(rows, name) for name in self.names}, len(rows)) for rows in self._frames())
+
+    def _frames(self) -> Iterator[Any]:
+        frame = self._frame
+        sample = frame.iloc[:: max(1, len(frame) // _SAMPLED_ROWS)]
+        size = _rows_at_once(size_of(sample.to_numpy(object).tolist()), len(sample))
+        return (frame.iloc[start : start + size] for start in range(0, len(frame), size))
+
+    def _values(self, rows: Any, name: str) -> list[Any]:
+        if name not in self._levels:
+            return pandas_values(rows[name])
+        return [_label(value) for value in pandas_values(rows.index.get_level_values(self._levels[name]))]
+
+
+def _label(value: Any) -> Any:
+    """Convert a label of a pandas index to a value that can be sent. Periods and intervals become strings."""
+    if isinstance(value, float):
+        return value if math.isfinite(value) else str(value)
+    is_sendable = value is None or issubclass(value.__class__, (str, int, date, UUID, tuple))
+    return value if is_sendable else str(value)
+
+
+class PolarsSource(TableSource):
+    """A polars dataframe that can't be read through pyarrow, and is read row by row instead."""
+
+    had_nulls = True
+
+    def __init__(self, frame: Any) -> None:
+        self._frame = frame
+        self.names = list(self.first_row())
+        self.count = len(frame) if isinstance(frame, Sized) else None
+
+    def first_row(self) -> JsonObject:
+        return dict(next(iter(self._frame.iter_rows(named=True)), ()))
+
+    def survey(self, columns: Columns) -> None:
+        is_uniform = "Object" not in str(getattr(self._frame, "dtypes", ""))
+        for values, _ in self.slices(()):
+            for name in self.names:
+                columns(name).add(values[name])
+            if all(not column.is_open or (is_uniform and column.is_decided) for column in map(columns, self.names)):
+                return
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        del vectors
+        rows: Iterator[JsonObject] = iter(self._frame.iter_rows(named=True))
+        size = _SAMPLED_ROWS
+        while some := list(islice(rows, size)):
+            size = _rows_at_once(size_of(some[-_SAMPLED_ROWS:]), _SAMPLED_ROWS)
+            yield {name: [plain_value(row[name]) for row in some] for name in self.names}, len(some)
+
+
+class ArrowSource(TableSource):
+    """An Arrow table, dataset or stream. For a stream, only the schema and the first record batch are surveyed."""
+
+    def __init__(self, table: Any) -> None:
+        self._table = table
+        self.had_nulls = hasattr(table.__class__, "iter_rows")
+        self._is_repeatable = any(hasattr(table.__class__, name) for name in _REPEATABLE_ATTRIBUTES)
+        self.is_cut = not self._is_repeatable
+        self._rest: Iterator[Any] = (batch for batch in self._batches() if batch.num_rows)
+        self._start = list(islice(self._rest, 1))
+        self.names = _unique(self._start[0].schema.names) if self._start else []
+        self.count = len(table) if self._is_repeatable and isinstance(table, Sized) else None
+
+    def _batches(self) -> Any:
+        if hasattr(self._table, "__arrow_c_stream__"):
+            return arrow_module("pyarrow").RecordBatchReader.from_stream(self._table)
+        return self._table.to_batches(batch_size=_ROWS_AT_ONCE, batch_readahead=2)
+
+    def first_row(self) -> JsonObject:
+        return {name: column_values(self._start[0][name][:1])[0] for name in self.names}
+
+    def survey(self, columns: Columns) -> None:
+        _survey_batches(self._batches() if self._is_repeatable else self._start, self.names, columns)
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        return _arrow_slices(chain(self._start, self._rest), vectors)
+
+
+class ParquetSource(TableSource):
+    """A Parquet file, or all files in a folder. The rows are numbered from 1, and NaN is an empty cell."""
+
+    is_file = True
+
+    def __init__(self, path: str) -> None:
+        whole, self.count, self._files = _one_file(path) or _dataset(path)
+        schemas = [whole, *(file.schema for file in self._files)]
+        self.names = list(dict.fromkeys(chain.from_iterable(_unique(schema.names) for schema in schemas)))
+        metadata: dict[bytes, bytes] = schemas[1].metadata or {}
+        if METADATA_KEY in metadata:
+            classes = read_classes(metadata[METADATA_KEY], path)  # pyarrow keeps them when a table is edited
+            kinds = {field.name: field.type for schema in reversed(schemas) for field in schema}
+            known = properties_by_name(classes[0])
+            fitting = [name for name in known.keys() & kinds.keys() if self._fits(name, kinds[name], known[name])]
+            self.classes = for_columns(classes, fitting, has_uuids=UUID_COLUMN in kinds)
+
+    def _fits(self, name: str, kind: Any, definition: JsonObject) -> bool:
+        """Return True if the column `name`, of the Arrow type `kind`, still matches its exported property."""
+        if definition["dataType"] != ["int"] or not arrow_module("pyarrow.types").is_floating(kind):
+            return fits_property(kind, definition)
+        # pandas converts an integer column to floats if it has missing values.
+        batches = (_without_nan(batch) for file in self._files for batch in _file_batches(file, [name]))
+        columns = (column for batch in batches for column in batch.columns)
+        return all(value is None or value.is_integer() for column in columns for value in column.to_pylist())
+
+    def survey(self, columns: Columns) -> None:
+        for file in self._files:
+            for name, value in file.folders.items():
+                columns(name).add([plain_value(value)])
+            for name in file.schema.names:  # one by one, because most are decided after a few rows
+                if columns(name).is_open:
+                    _survey_batches(_file_batches(file, [name]), [name], columns)
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        for file in self._files:
+            for columns, count in _arrow_slices(map(_without_nan, _file_batches(file, None)), vectors):
+                yield columns | {name: [plain_value(value)] * count for name, value in file.folders.items()}, count
+
+
+class _File(NamedTuple):
+    """One file of a Parquet dataset. `folders` has the partition values from its path, such as year=2026."""
+
+    open: Callable[[], Any]
+    schema: Any
+    folders: JsonObject
+
+
+def _dataset(path: str) -> tuple[Any, int, list[_File]]:
+    """Return the schema, the number of rows and the files of a path or URL."""
+    module = arrow_module("pyarrow.dataset")
+    dataset = module.dataset(path, format="parquet", partitioning="hive")
+    if not dataset.files:
+        raise FileNotFoundError(f"the folder {path!r} has no .parquet files")
+    files = [
+        _File(each.open, each.physical_schema, module.get_partition_keys(each.partition_expression))
+        for each in dataset.get_fragments()
+    ]
+    return dataset.schema, dataset.count_rows(), files
+
+
+def _one_file(path: str) -> tuple[Any, int, list[_File]] | None:
+    """Return the schema, the number of rows and the file for a single local Parquet file, or None for other paths.
+
+    This avoids `pyarrow.dataset`, which loads pandas and takes 40 MB.
+    """
+    if "=" in path or "://" in path or not Path(path).is_file():
+        return None
+    try:
+        reader = arrow_module("pyarrow.parquet").ParquetFile(path)
+    except (ValueError, OSError):
+        return None  # the error of a dataset names the file
+    with reader:
+        file = _File(partial(arrow_module("pyarrow").OSFile, path), reader.schema_arrow, {})
+        return file.schema, reader.metadata.num_rows, [file]
+
+
+def _file_batches(file: _File, names: list[str] | None) -> Iterator[Any]:
+    """Yield small record batches of a Parquet file, with the columns `names`, or with all columns for None.
+
+    `Dataset.to_batches` would read whole row groups into memory.
+    """
+    with file.open() as source:
+        reader = arrow_module("pyarrow.parquet").ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
+        # The metadata counts a value that repeats only once, so the first rows are measured too.
+        first = next(reader.iter_batches(_SAMPLED_ROWS, columns=names, use_threads=False), None)
+        most = _rows_at_once(first.nbytes, first.num_rows) if first else _ROWS_AT_ONCE
+        groups = map(reader.metadata.row_group, range(reader.num_row_groups))
+        sizes = [min(most, _rows_at_once(group.total_byte_size, group.num_rows)) for group in groups]
+        for size, numbers in groupby(range(len(sizes)), sizes.__getitem__):
+            yield from reader.iter_batches(size, row_groups=list(numbers), columns=names, use_threads=False)
+
+
+def _rows_at_once(size: int, rows: int) -> int:
+    """Return the number of rows to convert at a time, given that a sample of `rows` rows takes `size` bytes."""
+    return max(1, min(_ROWS_AT_ONCE, PART_BYTES * rows // max(1, size)))
+
+
+def _without_nan(batch: Any) -> Any:
+    """Return a record batch with null in place of NaN in its float columns."""
+    for number, field in enumerate(batch.schema):
+        if str(field.type) in {"halffloat", "float", "double"}:
+            compute = arrow_module("pyarrow.compute")
+            column = batch.column(number).cast("double")
+            if (missing := compute.is_nan(column)).true_count:
+                batch = batch.set_column(number, field.name, compute.if_else(missing, None, column))
+    return batch
+
+
+def _sliced(batches: Iterable[Any]) -> Iterator[Any]:
+    for batch in batches:
+        size = _rows_at_once(batch.get_total_buffer_size() if _has_views(batch) else batch.nbytes, batch.num_rows)
+        yield from (batch.slice(start, size) for start in range(0, batch.num_rows, size))
+
+
+def _has_views(batch: Any) -> bool:
+    """Return True if a record batch has view types, such as polars strings, for which pyarrow has no `nbytes`."""
+    return "_view" in str(batch.schema.types)
+
+
+def _arrow_slices(batches: Iterable[Any], vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+    for rows in _sliced(batches):
+        pairs = zip(rows.schema.names, rows.columns, strict=True)
+        yield {name: (column_vectors if name in vectors else column_values)(each) for name, each in pairs}, len(rows)
+
+
+def _survey_batches(batches: Iterable[Any], names: Sequence[str], columns: Columns) -> None:
+    """Survey the columns `names` of record batches. Each column is read until more values can't change the result."""
+    for rows in _sliced(batches):
+        for name in names:
+            column = columns(name)
+            cells = rows[name]
+            column.add(
+                column_values(cells) if column.repeats else telling_values(cells, only_first=not column.needs_all)
+            )
+            column.declare(example_of(rows[name].type))
+        names = [name for name in names if columns(name).is_open and not columns(name).is_decided]
+        if not names:
+            return

@@ -1,0 +1,443 @@
+"""Converts values to the data type of their property, and checks that values fit an inferred data type.
+
+Strings are parsed in the formats that databases, spreadsheets and pandas write.
+"""
+
+from __future__ import annotations
+
+import ast
+import math
+import re
+from dataclasses import dataclass, replace
+from functools import partial
+from io import StringIO
+from tokenize import NAME, NUMBER, STRING, TokenError, generate_tokens
+from typing import TYPE_CHECKING, Any, TypeAlias, cast
+
+import orjson
+
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of
+from weaviate._core.definitions import properties_by_name
+from weaviate.files.values.cell_formats import (
+    LARGEST_INT,
+    TooLargeError,
+    UnclearNumberError,
+    exact_int,
+    is_instant,
+    loses_digits,
+    needs_order,
+    read_date,
+    read_float,
+    read_int,
+)
+from weaviate.files.values.type_inference import ValueType
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.types import JsonObject
+
+
+Reader: TypeAlias = "Callable[[Any], Any]"
+"""A function that converts a value for storing, and returns None for an empty value.
+
+For an invalid value, it raises a `ValueError` whose message says what was expected.
+"""
+
+VECTOR = "vector"
+"""A pseudo data type for columns that hold vectors."""
+
+DATABASE_NULL = r"\N"
+NULLS = frozenset({"null", "na", "n/a", "#n/a", "nan", "nat", "none", "<na>", DATABASE_NULL.lower()})
+"""Strings that mean null, in lower case. In text columns they are ordinary values."""
+
+NUMBER_TYPES = frozenset({"int", "number"})
+TEXT_TYPES = frozenset({"text", "string", "blob", "uuid", "blobHash"})
+
+_BOOLEANS = {
+    **dict.fromkeys(["true", "t", "yes", "y", "1", "1.0"], True),
+    **dict.fromkeys(["false", "f", "no", "n", "0", "0.0"], False),
+}
+_EXPECTED = {
+    "boolean": "boolean: true or false",
+    "date": "a date such as 2024-03-25",
+    "int": "int",
+    "number": "a number such as 12.5",
+    VECTOR: "a vector such as [0.1, 0.9]",
+}
+_TOO_LARGE = "at most 9007199254740992 (2^53), because servers round larger numbers: use a property of type text"
+_CLEAR_NUMBER = "the option decimal (--decimal), because the decimal mark is unclear"
+_ORDER = ", or the order of day and month: dmy or mdy as date_order (--date-order)"
+_INT64_LIMIT = 2**63
+_SHOWN_CHARACTERS = 100
+_NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
+_NUMPY_SCALAR = re.compile(r"np\.(?:float|u?int)\d+\(([^()]*)\)")
+_NUMBERS = re.compile(r"\[[-+.\deE\s]*\]", re.ASCII)
+
+
+def _decimal_point_reader(data_type: str, _is_inner: bool) -> Reader:
+    """Return the default parser for numbers, which expects a decimal point."""
+    return read_int if data_type == "int" else read_float
+
+
+@dataclass(frozen=True, slots=True)
+class Notation:
+    """The format of the numbers and dates in the strings of a column.
+
+    `numbers` takes a data type and `is_inner`, and returns a parser. `is_inner` is True for strings inside lists or
+    objects.
+    """
+
+    numbers: Callable[[str, bool], Reader] = _decimal_point_reader
+    date_order: str | None = None
+    is_inner: bool = False
+
+    @property
+    def inner(self) -> Notation:
+        """Return the same notation for strings inside lists and objects."""
+        return replace(self, is_inner=True)
+
+
+def cell_reader(data_type: str, notation: Notation) -> Reader:
+    """Return a function that parses strings as `data_type`, which must not be one of `TEXT_TYPES`."""
+    return partial(_read_cell, _parser(data_type, notation), data_type)
+
+
+def value_reader(data_type: str, notation: Notation) -> Reader | None:
+    """Return a function that converts values of any Python type to `data_type`. Returns None for text types."""
+    if data_type in TEXT_TYPES:
+        return None
+    read_item = value_reader(data_type[:-2], notation.inner) if data_type.endswith("[]") else None
+    return partial(_read_value, cell_reader(data_type, notation), read_item, data_type)
+
+
+def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) -> Reader | None:
+    """Return a function that converts values of the Python type `kind` to `data_type`.
+
+    Returns None if such values are stored as they are.
+    """
+    if str in kind.__mro__:
+        return None if data_type in TEXT_TYPES else cell_reader(data_type, notation)
+    if not _may_need_conversion(kind, data_type, is_file=is_file):
+        return None
+    read = value_reader(data_type, notation)
+    if read and kind is list and not is_file and data_type in _NUMBER_LISTS:
+        fitting = _NUMBER_LISTS[data_type]
+        return lambda items: items if fitting.issuperset(map(type, items)) else read(items)
+    return read
+
+
+def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
+    if kind is float:
+        return data_type == "int"
+    if kind is int:  # for Python objects, a rounded integer only causes a warning, as in all other calls
+        return is_file or data_type == "boolean"
+    return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
+
+
+class NestedReader:
+    """Converts the fields of an `object` or `object[]` value to their data types, without modifying the input."""
+
+    def __init__(self, definition: JsonObject, notation: Notation, *, is_file: bool) -> None:
+        self._notation = notation.inner
+        self._is_file = is_file
+        fields = properties_by_name(definition)
+        self._types: dict[str, str] = {name: item["dataType"][0] for name, item in fields.items()}
+        self._readers: dict[tuple[str, type], Reader | None] = {}
+        self._nested = {
+            name: NestedReader(item, notation, is_file=is_file) for name, item in fields.items() if has_fields(item)
+        }
+
+    def read(self, value: Any, path: str) -> Any:
+        """Return a copy of a value with converted fields. Raises `ValueError` with the path of an invalid field."""
+        if is_list(value):
+            return [self.read(item, path) for item in value]
+        if not is_object(value):
+            return value
+        converted: JsonObject = {}
+        for name, given in value.items():
+            read = self._reader(name, given.__class__)
+            try:
+                field = given if read is None else read(given)
+            except ValueError as error:
+                raise ValueError(f"{path}.{name} is {shortened(given)}, expected {error}") from None
+            if field is not None or given is None:
+                converted[name] = self._nested[name].read(field, f"{path}.{name}") if name in self._nested else field
+        return converted
+
+    def _reader(self, name: str, kind: type) -> Reader | None:
+        if name in self._types and (name, kind) not in self._readers:
+            self._readers[name, kind] = converter(self._types[name], kind, self._notation, is_file=self._is_file)
+        return self._readers.get((name, kind))
+
+
+def has_fields(definition: JsonObject) -> bool:
+    """Return True if a property has nested properties that are not text, so that their values may need conversion."""
+    return any(item["dataType"][0] not in TEXT_TYPES for item in definition.get("nestedProperties") or ())
+
+
+def shortened(value: Any) -> str:
+    """Return the `repr` of a value, truncated for an error message."""
+    text = repr(value)
+    return text if len(text) <= _SHOWN_CHARACTERS else f"{text[:_SHOWN_CHARACTERS]}..."
+
+
+def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
+    """Parse a cell with `parse`. Returns None for a blank or null cell, and raises `ValueError` for an invalid cell."""
+    try:
+        return parse(cell)
+    except TooLargeError:
+        raise ValueError(_TOO_LARGE) from None
+    except UnclearNumberError:
+        raise UnclearNumberError(_CLEAR_NUMBER) from None
+    except (ValueError, KeyError, SyntaxError, TypeError, ArithmeticError, RecursionError, MemoryError):
+        text = cell.strip().lower()
+        if not text or text in NULLS:
+            return None
+        hint = _ORDER if data_type == "date" and needs_order(cell) else ""
+        raise ValueError(_expected(data_type) + hint) from None
+
+
+def _expected(data_type: str) -> str:
+    """Describe the valid values of a data type, for an error message."""
+    if data_type.endswith("[]"):
+        return 'a list such as ["sea", "tides"]' if data_type == "text[]" else f"{data_type}: a list as in JSON"
+    if data_type in _EXPECTED:
+        return _EXPECTED[data_type]
+    return f"{data_type} as JSON" if data_type in PRIMITIVE_TYPES else "a uuid, or a JSON list of beacons"
+
+
+def _parser(data_type: str, notation: Notation) -> Reader:
+    if data_type in NUMBER_TYPES:
+        return notation.numbers(data_type, notation.is_inner)
+    if data_type.endswith("[]"):
+        return partial(_read_list, value_reader(data_type.removesuffix("[]"), notation.inner))
+    if data_type == "phoneNumber":
+        return lambda cell: {"input": cell.strip()} if cell.strip().startswith("+") else read_structure(cell)
+    parsers: dict[str, Reader] = {
+        "boolean": lambda cell: _BOOLEANS[cell.strip().lower()],
+        "date": partial(read_date, order=notation.date_order) if notation.date_order else read_date,
+        VECTOR: partial(_read_list, None),
+    }
+    if data_type in parsers:
+        return parsers[data_type]
+    return read_structure if data_type in PRIMITIVE_TYPES else _read_reference
+
+
+def _read_value(read_cell: Reader, read_item: Reader | None, data_type: str, value: Any) -> Any:
+    """Convert a string, a number or a list to `data_type`, such as 5.0 to 5 for `int`. Other values are unchanged."""
+    kind = cast("type[object]", type(value))
+    if kind is str:
+        return read_cell(value)
+    if kind is float:
+        return int(value) if data_type == "int" and value.is_integer() and abs(value) < _INT64_LIMIT else value
+    if kind is int:
+        if data_type == "boolean" and value in {0, 1}:
+            return bool(value)
+        if data_type == "number" and abs(value) >= _INT64_LIMIT:  # a float, as servers write it
+            return float(value)
+        try:
+            if data_type != "number" or abs(value) <= LARGEST_INT:
+                return exact_int(value)
+            return float(exact_int(value))
+        except TooLargeError:
+            raise ValueError(_TOO_LARGE) from None
+    if kind is list and read_item:
+        return [read_item(item) for item in value]
+    return value
+
+
+def _read_list(read_item: Reader | None, cell: str) -> list[Any]:
+    items = read_structure(cell)
+    if not is_list(items):
+        raise TypeError(cell)
+    return items if read_item is None else [read_item(item) for item in items]
+
+
+def _read_reference(cell: str) -> Any:
+    return orjson.loads(cell) if cell.startswith("[") else cell
+
+
+def read_structure(cell: str) -> Any:
+    """Parse a list or an object that is written as JSON, or in the way Python, pandas or numpy print it."""
+    try:
+        return orjson.loads(cell)
+    except ValueError:
+        text = cell.strip()
+        if text.lstrip("[").startswith("np."):
+            text = _NUMPY_SCALAR.sub(r"\1", text)
+        if _NUMBERS.fullmatch(text):
+            return [float(number) for number in text[1:-1].split()]
+        if not text.startswith(("[", "{", "(")):
+            raise
+        value = ast.literal_eval(_with_commas(text))
+        return list(cast("tuple[Any, ...]", value)) if isinstance(value, tuple) else value
+
+
+def _with_commas(text: str) -> str:
+    """Insert the commas that numpy omits between array items. Otherwise, Python would concatenate adjacent strings."""
+    parts: list[str] = []
+    follows_item = False
+    try:
+        for token in generate_tokens(StringIO(f"({text})").readline):
+            if not token.string.strip():  # a line end
+                continue
+            is_item = token.type in {NAME, NUMBER, STRING}
+            if follows_item and (is_item or token.string in {"[", "{", "-", "..."}):
+                parts.append(",")
+            parts.append(token.string)
+            follows_item = is_item or token.string in {"]", "}"}
+    except TokenError:
+        raise ValueError(text) from None
+    return "".join(parts).strip()
+
+
+def named_vectors(value: Any) -> JsonObject:
+    """Return a dict of vectors by name, from a mapping or a JSON string. Names whose vector is None are left out."""
+    vectors = _read_cell(read_structure, "object", value) if isinstance(value, str) else value
+    if vectors is None or (isinstance(vectors, float) and math.isnan(vectors)):
+        return {}
+    if not is_mapping(vectors):
+        raise ValueError('vectors by their names, such as {"title": [0.1, 0.9]}')
+    return {name: vector for name, vector in vectors.items() if vector is not None}
+
+
+def references(value: Any, classes: list[str]) -> list[Any]:
+    """Normalize the value of a cross-reference property to a list of beacon dicts.
+
+    The value is one reference or a list. Each reference is a uuid, a beacon or a dict. `classes` are the target
+    classes.
+    """
+    class_name = classes[0] if len(classes) == 1 else None
+    items = value if is_list(value) else [value]
+    return [{"beacon": beacon_of(item, class_name)} if isinstance(item, str) else item for item in items]
+
+
+# Tests for values that must fit a data type which the import inferred from other rows.
+#
+# The user did not choose that type, so a value that does not fit fails its row, and is not converted. The server would
+# silently change some of these values: it adds hyphens to a checksum in a `uuid` property, and drops the extra fields
+# of geo coordinates and phone numbers.
+
+
+Test: TypeAlias = "Callable[[Any], object]"
+
+_JSON_TYPES = frozenset[type]({str, int, float, bool, list, dict})
+"""Values of other types, such as datetimes, are left to the encoder and the server."""
+
+_PYTHON_TYPES: dict[str, set[type]] = {
+    "text": {str},
+    "blob": {str},
+    "int": {int, float},
+    "number": {int, float},
+    "boolean": {bool},
+}
+_STRING_TESTS: dict[str, Test] = {"uuid": CANONICAL_UUID.fullmatch, "date": is_instant}
+_FIELDS = {"geoCoordinates": {"latitude", "longitude"}, "phoneNumber": {"input", "defaultCountry"}}
+
+
+def expected_type(data_type: str | None) -> str:
+    """Return the part of an error message that says which inferred type was expected, and how to fix the import."""
+    rule = f"{data_type} like the first rows" if data_type else "a value that auto-schema stores unchanged"
+    return f"{rule}: create the class before the import, with a data type that holds all values, such as text"
+
+
+def checked(test: Test, expected: str, read: Reader | None = None) -> Reader:
+    """Return a reader that raises `ValueError(expected)` if a value fails `test`, and otherwise applies `read`."""
+
+    def check(value: Any) -> Any:
+        if not test(value):
+            raise ValueError(_CLEAR_NUMBER if read and _is_unclear(read, value) else expected)
+        return read(value) if read else value
+
+    return check
+
+
+def _is_unclear(read: Reader, value: Any) -> bool:
+    """Return True if `read` fails on the value because its decimal mark is ambiguous."""
+    try:
+        read(value)
+    except ValueError as error:
+        return isinstance(error, UnclearNumberError)
+    return False
+
+
+def always_fits(kind: type, data_type: str | None, *, keeps_digits: bool) -> bool:
+    """Return True if every value of the Python type `kind` fits `data_type`, so that no value needs to be tested."""
+    return kind in _PYTHON_TYPES.get(data_type or "", ()) and not (keeps_digits and kind is int)
+
+
+def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
+    """Return a function that tests whether a property would store a value unchanged.
+
+    If `definition` is None, the type is inferred from the first value tested. With `keeps_digits`, integers that the
+    server would round fail the test.
+    """
+    if definition is None:
+        return _FirstValue(keeps_digits=keeps_digits).fits
+    data_type: str = definition["dataType"][0]
+    if data_type.endswith("[]"):
+        return _list_test(definition | {"dataType": [data_type[:-2]]}, keeps_digits=keeps_digits)
+    if data_type == "object":
+        return _object_test(definition, keeps_digits=keeps_digits)
+    if data_type in _FIELDS:
+        return lambda value: (
+            value.keys() <= _FIELDS[data_type] if is_object(value) else value.__class__ not in _JSON_TYPES
+        )
+    if data_type in _STRING_TESTS:
+        test = _STRING_TESTS[data_type]
+        return lambda value: test(value) if isinstance(value, str) else value.__class__ not in _JSON_TYPES
+    others = _JSON_TYPES.difference(_PYTHON_TYPES.get(data_type, _JSON_TYPES))
+    if keeps_digits and int not in others:
+        return lambda value: not loses_digits(value) if value.__class__ is int else value.__class__ not in others
+    return lambda value: value.__class__ not in others
+
+
+def _list_test(item: JsonObject, *, keeps_digits: bool) -> Test:
+    test = fit_test(item, keeps_digits=keeps_digits)
+    plain = {kind for kind in _JSON_TYPES if always_fits(kind, item["dataType"][0], keeps_digits=keeps_digits)}
+
+    def fits(value: Any) -> bool:
+        if value.__class__ is list or is_list_or_tuple(value):
+            return plain.issuperset(map(type, value)) or all(map(test, value))
+        if not plain and getattr(value, "ndim", 0) == 1:  # strings in an array of numpy
+            return all(map(test, value))
+        return value.__class__ not in _JSON_TYPES
+
+    return fits
+
+
+def _object_test(definition: JsonObject, *, keeps_digits: bool) -> Test:
+    tests = {name: fit_test(item, keeps_digits=keeps_digits) for name, item in properties_by_name(definition).items()}
+
+    def fits(value: Any) -> bool:
+        if value.__class__ is not dict and not is_object(value):
+            return value.__class__ not in _JSON_TYPES
+        for name, field in value.items():
+            if name not in tests:
+                tests[name] = fit_test(None, keeps_digits=keeps_digits)
+            if not tests[name](field):
+                return False
+        return True
+
+    return fits
+
+
+class _FirstValue:
+    """Tests the values of a property that auto-schema will add, against the type inferred from its first value."""
+
+    def __init__(self, *, keeps_digits: bool) -> None:
+        self._keeps_digits = keeps_digits
+        self._test: Test | None = None
+
+    def fits(self, value: Any) -> object:
+        if self._test is None:
+            values = ValueType(keeps_digits=False, depth=1)
+            values.add([value])
+            if values.resembles_uuids:
+                return False
+            if (definition := values.definition()) is None:
+                return True
+            self._test = fit_test(definition, keeps_digits=self._keeps_digits)
+        return self._test(value)

@@ -1,0 +1,254 @@
+"""Infers a data type that holds all values of a column. Auto-schema only looks at the first value.
+
+If the type that auto-schema would choose holds every value, the same type is inferred here:
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+from itertools import chain
+from types import NoneType
+from typing import TYPE_CHECKING, Any
+from uuid import UUID
+
+from weaviate._core.arguments import CANONICAL_UUID, PROPERTY_NAME, is_uuid, rfc3339
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.objects import Base64
+from weaviate.files.values.cell_formats import LARGEST_INT, is_instant, loses_digits
+from weaviate.types import is_list_or_tuple, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.types import JsonObject
+
+_KINDS: tuple[tuple[type | tuple[type, ...], str], ...] = (
+    ((Base64, bytes, bytearray, memoryview), "blob"),
+    (str, "string"),
+    (bool, "boolean"),
+    ((int, float, Decimal), "number"),
+    (date, "date"),
+    (UUID, "uuid"),
+    ((list, tuple), "list"),
+    (Mapping, "object"),
+)
+_STRINGS = frozenset({"text", "date", "uuid", "blob"})
+_SCALARS = _STRINGS | {"number", "boolean"}
+_BEACON = re.compile(r"weaviate://[^/]+/(?:([^/]+)/)?[^/]+")
+_UUID_LENGTHS = frozenset({32, 36, 38, 45})
+_MAX_DEPTH = 20
+_MAX_FIELDS = 1000
+
+
+class ValueType:
+    """Infers the data type of a column, of the items of its lists, or of a field of its objects.
+
+    With `keeps_digits`, the type is `text` if the server would round any of the integers.
+    """
+
+    def __init__(self, *, keeps_digits: bool, depth: int = 0, is_item: bool = False) -> None:
+        self.kinds: dict[str, None] = {}
+        self.has_long_integers = False
+        self.targets: dict[str | None, None] = {}
+        """The classes that the cross-references point to. None stands for a beacon without a class."""
+        self._keeps_digits = keeps_digits
+        self._depth = depth
+        self._is_item = is_item
+        self._item: ValueType | None = None
+        self._fields: dict[str, ValueType] = {}
+        self._has_gaps = False  # has nested nulls, or empty lists or objects, whose type auto-schema can't see
+        self._resembles_uuids = False
+        self._may_change = False  # more values of the same Python type can change the kind
+        self._has_non_strings = False
+
+    def add(self, values: Sequence[Any], parents: frozenset[int] = frozenset()) -> None:
+        """Update the inferred type with more values. `parents` are the ids of the enclosing dicts, to detect cycles."""
+        types: dict[type, None] = dict.fromkeys(map(type, values))
+        self._has_gaps |= NoneType in types and self._depth > 0
+        for python_type in types:
+            kind = next((name for bases, name in _KINDS if issubclass(python_type, bases)), None)
+            if python_type is NoneType or (kind == "string" and "text" in self.kinds):
+                continue
+            some: Sequence[Any] = (
+                values if len(types) == 1 else [value for value in values if type(value) is python_type]
+            )
+            if kind == "string":
+                self._add_strings(some)
+            elif kind == "list":
+                self._add_lists(some, parents)
+            elif kind == "object":
+                self._add_objects([value for value in some if id(value) not in parents], parents)
+            elif kind:
+                self._add_scalars(kind, some)
+            elif python_type.__module__ == "numpy" and hasattr(python_type, "tolist"):
+                self._add_numpy(python_type, some, parents)
+
+    def declare(self, example: Any) -> None:
+        """Add an example list or object from a table's schema, so that empty lists and null fields get a type too."""
+        if is_list_or_tuple(example) or is_object(example):
+            self._has_gaps = True
+            self.add([example])
+
+    def _add_numpy(self, python_type: type, values: Sequence[Any], parents: frozenset[int]) -> None:
+        """Add numpy values to the type inference, converted to Python values.
+
+        After the first ten values, only those with an object or string dtype are added. Datetimes and timedeltas are
+        skipped.
+        """
+        sample = [*values[:10], *(value for value in values[10:] if value.dtype.kind in "OU")]
+        plain = [value.tolist() for value in sample if value.dtype.kind not in "mM"]
+        self.add([value for value in plain if type(value) is not python_type], parents)
+
+    def _add_scalars(self, kind: str, values: Sequence[Any]) -> None:
+        if isinstance(values[0], float) and not any(map(math.isfinite, values)):
+            return
+        self.kinds[kind] = None
+        self._has_non_strings = True
+        if type(values[0]) is int and self._keeps_digits:
+            self._may_change = True
+            if max(values) > LARGEST_INT or min(values) < -LARGEST_INT:
+                self.has_long_integers |= any(map(loses_digits, values))
+
+    def _add_strings(self, values: Sequence[str]) -> None:
+        self._may_change = True
+        for value in values:
+            if CANONICAL_UUID.fullmatch(value):
+                self.kinds["uuid"] = None
+            elif is_instant(value):
+                self.kinds["date"] = None
+            elif not self._add_beacon(value):
+                self.kinds["text"] = None
+                # Check all values, because with several workers any row may reach the server first.
+                self._resembles_uuids |= any(map(_looks_like_uuid_or_date, values))
+                return
+
+    def _add_beacon(self, value: Any) -> bool:
+        """Record a cross-reference and return True if the value is a beacon in a top-level list."""
+        found = self._is_item and not self._depth and isinstance(value, str) and _BEACON.fullmatch(value)
+        if found:
+            self.kinds["reference"] = self.targets[found[1]] = None
+        return bool(found)
+
+    def _add_lists(self, values: Sequence[Any], parents: frozenset[int]) -> None:
+        self.kinds["list"] = None
+        if not self._is_item:  # no property holds lists of lists
+            self._has_gaps |= not all(values)
+            self._item = self._item or ValueType(keeps_digits=self._keeps_digits, depth=self._depth, is_item=True)
+            # In a long list of floats, such as an embedding, only the first item is inspected.
+            items = (value[:1] if len(value) > 16 and type(value[0]) is float else value for value in values)
+            self._item.add(list(chain.from_iterable(items)), parents)
+
+    def _add_objects(self, values: Sequence[Any], parents: frozenset[int]) -> None:
+        values = [value for value in values if not ("beacon" in value and self._add_beacon(value["beacon"]))]
+        is_outermost = not (self._depth or self._is_item)
+        if is_outermost:
+            self.kinds |= dict.fromkeys(map(_object_kind, values))
+        elif values:
+            self.kinds["object"] = None
+        self._has_gaps |= not all(values) or "input" in (values[0] if values else ())
+        parents |= frozenset(map(id, values))
+        if self._depth >= _MAX_DEPTH:
+            return
+        for name in dict.fromkeys(chain.from_iterable(values)):
+            is_valid = isinstance(name, str) and PROPERTY_NAME.fullmatch(name)
+            if is_valid and name not in self._fields and len(self._fields) < _MAX_FIELDS:
+                self._fields[name] = ValueType(keeps_digits=self._keeps_digits, depth=self._depth + 1)
+            if name in self._fields:
+                self._fields[name].add([value[name] for value in values if name in value], parents)
+
+    @property
+    def kind(self) -> str | None:
+        """Return the kind that holds all values, such as "text", "number" or "list", or None if no value was seen.
+
+        If no kind holds all values, the first kind seen wins, and rows with other kinds fail later.
+        """
+        first = next(iter(self.kinds), None)
+        if first in _SCALARS:
+            is_mixed = len(self.kinds.keys() & _SCALARS) > 1 and not _STRINGS.isdisjoint(self.kinds)
+            return "text" if is_mixed or self.has_long_integers else first
+        is_object = first in {"geoCoordinates", "phoneNumber"} and "object" in self.kinds
+        return "object" if is_object else first
+
+    @property
+    def _inner(self) -> list[ValueType]:
+        """Return the types of the list items or of the object fields."""
+        if self._item:
+            return [self._item]
+        return list(self._fields.values()) if self.kind == "object" else []
+
+    @property
+    def is_decided(self) -> bool:
+        """Return True if more values of the same Python types can't change the inferred type."""
+        if self._inner:
+            return all(inner.is_decided for inner in self._inner)
+        return self.kind == "text" or (bool(self.kinds) and not self._may_change)
+
+    @property
+    def needs_strings(self) -> bool:
+        """Return True if the type is, or contains, a `text` that has non-string values, which must be converted."""
+        return (self.kind == "text" and self._has_non_strings) or any(inner.needs_strings for inner in self._inner)
+
+    @property
+    def resembles_uuids(self) -> bool:
+        """Return True if auto-schema could mistake one of the texts, such as a checksum, for a uuid or a date."""
+        return self._resembles_uuids or any(inner.resembles_uuids for inner in self._inner)
+
+    @property
+    def misleads(self) -> bool:
+        """Return True if auto-schema could choose a type that changes or rejects some of the values."""
+        if len(self.kinds) > 1 or self._resembles_uuids or self.kind == "blob":
+            return True
+        if self._item and self._item.kind == "reference":  # auto-schema lists the target class once per reference
+            return True
+        is_text = (self._item or self).kind in {"text", None}  # auto-schema chooses text for null and []
+        return (self._has_gaps and not is_text) or any(inner.misleads for inner in self._inner)
+
+    def definition(self) -> JsonObject | None:
+        """Return `dataType` and `nestedProperties` for a property, or None if the values don't determine them."""
+        kind = self.kind
+        if kind == "list":
+            found = self._item.definition() if self._item else None
+            if found is None or (self._item and self._item.kind == "reference"):
+                return found
+            return found | {"dataType": [f"{found['dataType'][0].replace('blob', 'text')}[]"]}
+        if kind == "reference":
+            return None if None in self.targets else {"dataType": list(self.targets)}
+        if kind == "object":
+            nested = [{"name": name, **found} for name, field in self._fields.items() if (found := field.definition())]
+            return {"dataType": [kind], "nestedProperties": nested} if nested else None
+        return None if kind is None else {"dataType": [kind]}
+
+
+def _looks_like_uuid_or_date(text: str) -> bool:
+    """Return True if auto-schema would take a string for a uuid or a date."""
+    return (len(text) in _UUID_LENGTHS and is_uuid(text)) or is_instant(text)
+
+
+def _object_kind(value: Mapping[str, Any]) -> str:
+    """Return the data type for a dict: "geoCoordinates", "phoneNumber" or "object"."""
+    if len(value) == 2 and all(isinstance(value.get(name), (int, float)) for name in ("latitude", "longitude")):
+        return "geoCoordinates"
+    if "input" in value and value.keys() <= {"input", "defaultCountry"}:
+        return "phoneNumber" if len(value) == 2 or "+" in str(value["input"])[:5] else "object"
+    return "object"
+
+
+def with_strings(definition: JsonObject, value: Any) -> Any:
+    """Convert numbers, booleans, dates and beacons to strings wherever the property `definition` expects text."""
+    if is_list_or_tuple(value):
+        return [with_strings(definition, item) for item in value]
+    if is_mapping(value):
+        if definition["dataType"] == ["text[]"] and list(value) == ["beacon"]:
+            return value["beacon"]
+        nested = properties_by_name(definition)
+        return {name: with_strings(nested[name], item) if name in nested else item for name, item in value.items()}
+    if not definition["dataType"][0].startswith(("text", "string")):
+        return value
+    if isinstance(value, int) or (isinstance(value, float) and math.isfinite(value)):
+        return str(value).lower()
+    return rfc3339(value) if isinstance(value, date) else value
