@@ -74,7 +74,7 @@ class FileImport(BulkImport):
         try:
             import_objects(self._threads, self)
         finally:
-            self._report.account(self.rows.final_tally())
+            self._report.account(self.rows.counter.final_tally())
 
     def check(self) -> None:
         """Do a dry run: print each column's property and data type and the first objects, and validate all rows."""
@@ -84,7 +84,7 @@ class FileImport(BulkImport):
             for position, (values, uuid, vector) in enumerate(read.entries):
                 if isinstance(values, Exception):
                     self._fail(refused_row(read, position, values, is_command=True))
-                    self.rows.count_failures([(name, tenant, uuid)])
+                    self.rows.counter.count_failures([(name, tenant, uuid)])
                 elif (shown := shown + 1) <= _SHOWN_ROWS:
                     vectors = vector_fields(with_lists(vector if is_mapping(vector) else {UNNAMED: vector}))
                     row = as_row({"id": uuid, "properties": values, **vectors})
@@ -92,11 +92,11 @@ class FileImport(BulkImport):
             self._report.advance("check", len(read.entries))
         self.queue.end_round()
         self.report()
-        self._report.account(self.rows.final_tally())
+        self._report.account(self.rows.counter.final_tally())
 
     def _read_all(self) -> Iterator[ReadPart]:
         rows, ask = self.rows, self._threads.connection.run
-        rows.is_dry = True
+        rows.planner.is_dry = True
         start_rows(rows, ask)
         for line in rows.main.plan.described():
             _print(line)

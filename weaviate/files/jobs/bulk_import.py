@@ -18,6 +18,7 @@ from weaviate.connect.flow import finish_in_thread
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.import_report import Note
+from weaviate.files.jobs.import_planner import ImportPlanner
 from weaviate.files.jobs.row_import import RowImport
 from weaviate.files.jobs.row_queue import LINKED_ROWS, RowQueue
 from weaviate.files.sources.object_source import ObjectSource, is_batch
@@ -179,10 +180,10 @@ def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
 
     `ask` runs a flow, which sends requests to the server.
     """
-    rows.open()
-    ask(rows.find_class())
-    rows.survey()
-    ask(rows.start())
+    rows.planner.open()
+    ask(rows.planner.find_class())
+    rows.planner.survey()
+    ask(rows.planner.start())
 
 
 async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
@@ -190,11 +191,11 @@ async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitabl
 
     `ask` runs a flow, which sends requests to the server. Steps that may block run in a thread.
     """
-    await _call(rows.open, in_thread=_reads_files(rows))
-    await ask(rows.find_class())
+    await _call(rows.planner.open, in_thread=_reads_files(rows))
+    await ask(rows.planner.find_class())
     may_block = _reads_files(rows) or not rows.source.is_stream or bool(rows.request.options)
-    await _call(rows.survey, in_thread=may_block)
-    await ask(rows.start())
+    await _call(rows.planner.survey, in_thread=may_block)
+    await ask(rows.planner.start())
 
 
 def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
@@ -246,7 +247,7 @@ async def read_rows_async(
 
 def _reads_files(rows: RowImport) -> bool:
     """Return True if reading may block on I/O, because the source is a file or an Arrow table, stream or dataset."""
-    return rows.is_file or is_arrow(rows.objects)
+    return rows.planner.is_file or is_arrow(rows.planner.objects)
 
 
 def _async_parts(rows: RowImport, size: int | None) -> AsyncIterator[Part]:
@@ -265,11 +266,11 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
 
     The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
     """
-    if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
+    if hasattr(rows.planner.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
         groups = rows.groups(batch_size)
         is_first = True
         try:
-            async for item in rows.objects:
+            async for item in rows.planner.objects:
                 for each in item if is_batch(item) else (item,):
                     if groups.add(each) or is_first:  # the first row makes the plan
                         is_first = False
@@ -332,14 +333,16 @@ class BulkImport:
         self._total = total
         level = engine.settings.consistency_level
         is_command = on_failure is not None
-        self.rows = RowImport(objects, request, engine.connection, self.say, level=level, is_command=is_command)
+        planner = ImportPlanner(objects, request, engine.connection, self.say, level=level, is_command=is_command)
+        self.rows = RowImport(planner)
         self.queue = RowQueue(engine, self.rows, on_failure)
         self._started = time.monotonic()
 
     def say(self, note: Note) -> None:
         """Log a note as a warning, prefixed with the file or the class of the import."""
-        rows = self.rows
-        _LOG.warning("%s: %s", rows.objects if rows.is_file else f"Import into {rows.request.class_name}", note)
+        planner = self.rows.planner
+        subject = planner.objects if planner.is_file else f"Import into {planner.request.class_name}"
+        _LOG.warning("%s: %s", subject, note)
 
     def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
         """Return a context manager that shows a progress bar and yields a function to advance it."""
@@ -356,7 +359,7 @@ class BulkImport:
         self._engine.send_full()
         if self._engine.errors:
             self.raise_errors()
-        return (self.queue.linked >= LINKED_ROWS or self.rows.is_command) and self.queue.is_full
+        return (self.queue.linked >= LINKED_ROWS or self.rows.planner.is_command) and self.queue.is_full
 
     def queue_rest(self, error: BaseException) -> None:
         """Queue the remaining rows after `error` has stopped the import.
@@ -388,7 +391,7 @@ class BulkImport:
     def report(self) -> ImportResult:
         """Return the result of the import. Log notes on skipped and replaced rows, and warn if any row failed."""
         result = self._result()
-        for remark in self.rows.tally.remarks():
+        for remark in self.rows.counter.tally.remarks():
             self.say(Note(remark))
         if result.failed:
             first = result.failed[0]
@@ -408,11 +411,11 @@ class BulkImport:
     def explain(self, error: BaseException) -> None:
         """Attach the partial result as `error.result`, and add the counts of stored and failed rows to the message."""
         self.queue.end_round()
-        tally = self.rows.tally
+        tally = self.rows.counter.tally
         tally.read = self.queue.accepted + tally.failed + tally.skipped  # without the row that raised
         result = self._result()
         vars(error)["result"] = result
-        if self.rows.is_command or not (result.read or isinstance(error, WeaviateBaseError)):
+        if self.rows.planner.is_command or not (result.read or isinstance(error, WeaviateBaseError)):
             return
         counts = f"{result.stored} were stored, {len(result.failed)} were not"
         text = f"The import stopped after {count_text(result.read)}: {counts}. See error.result.failed"
@@ -422,7 +425,7 @@ class BulkImport:
             error.add_note(text)
 
     def _result(self) -> ImportResult:
-        tally = self.rows.final_tally()
+        tally = self.rows.counter.final_tally()
         seconds = time.monotonic() - self._started
         stored = self.queue.accepted - tally.replaced
         return ImportResult(

@@ -29,6 +29,7 @@ from weaviate.data.object_reader import WriteTargets
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError
 from weaviate.files.jobs.bulk_import import read_rows, read_rows_async, start_rows, start_rows_async
+from weaviate.files.jobs.import_planner import ImportPlanner
 from weaviate.files.jobs.kept_vectors import ReadRefusedError
 from weaviate.files.jobs.row_import import RowImport
 from weaviate.files.jobs.update_changes import Changes
@@ -199,9 +200,9 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
         name, uuid, arguments.vector, tenant, options, given, is_implied, patches=True, creates=arguments.upsert
     )
     say = partial(_LOG.warning, "Update of %s: %s", name)
-    rows = RowImport(changes, request, connection, say, level=arguments.consistency_level)
-    rows.is_dry = arguments.dry_run
-    return rows
+    planner = ImportPlanner(changes, request, connection, say, level=arguments.consistency_level)
+    planner.is_dry = arguments.dry_run
+    return RowImport(planner)
 
 
 def _placeholder_uuid(_: object) -> str:

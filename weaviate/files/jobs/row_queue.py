@@ -150,7 +150,7 @@ class RowQueue:
         """Return the reference properties to send after the objects, because their targets may be later rows."""
         source = destination.plan.source
         references = destination.reader.references
-        if self._rows.is_command or source.classes:
+        if self._rows.planner.is_command or source.classes:
             return list(references)
         own = (destination.plan.definition or {}).get("class")
         return [name for name, classes in references.items() if own in classes and not source.is_stream]
@@ -167,7 +167,7 @@ class RowQueue:
 
     def _fail_row(self, read: ReadPart, position: int, error: Exception) -> None:
         """Record a row as failed without sending it."""
-        failed = refused_row(read, position, error, is_command=self._rows.is_command)
+        failed = refused_row(read, position, error, is_command=self._rows.planner.is_command)
         self._engine.queue.add_failed(failed)
         self._size += 1
         if self._on_failure:
@@ -222,7 +222,7 @@ class RowQueue:
                     self.accepted -= row.position not in sent
                     sent[row.position] = replace(failure, kind="object", payload=_with_references(row))
         placed = list(map(self._with_vector_names, self._with_source_positions(sent)))
-        self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
+        self._rows.counter.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
         if self._spool:
             self._spool.close()
         self._start_round()

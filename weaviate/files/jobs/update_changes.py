@@ -86,7 +86,7 @@ class Changes:
         self._level = level
         self._look_up = look_up if rows.main.may_have_objects else None
         self._plan = rows.main.plan
-        self._say = rows.say
+        self._say = rows.planner.say
         self._definition = definition = self._plan.definition
         self._known = properties_by_name(definition or {})
         is_hidden = definition is None and rows.main.may_have_objects

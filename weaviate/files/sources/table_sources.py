@@ -36,6 +36,9 @@ if TYPE_CHECKING:
     from weaviate.files.sources.base_source import Columns
     from weaviate.types import JsonObject
 
+TABLE_ROWS = 200
+"""The number of rows in a part of a table, unless the batch size is smaller."""
+
 _ROWS_AT_ONCE = 1000
 _SAMPLED_ROWS = 4
 _BUFFER_BYTES = 2**16

@@ -1,0 +1,307 @@
+"""Opens the source of an import, makes its plan, and prepares the class for the rows."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import orjson
+
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import omit, properties_by_name
+from weaviate._core.uuids import CONTENT
+from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
+from weaviate.connect.encoding import encode_json
+from weaviate.data.user_models import row_names
+from weaviate.files.import_report import FileError, Note
+from weaviate.files.jobs.class_setup import are_all_invalid, may_set_up, set_up
+from weaviate.files.jobs.existing_rows import OlderUuids
+from weaviate.files.jobs.key_spellings import KeySpellings
+from weaviate.files.jobs.uuid_look_up import UuidLookUp
+from weaviate.files.plan.import_plan import ImportPlan
+from weaviate.files.plan.option_checks import check_options_apply
+from weaviate.files.plan.plan_notes import notes_of, notes_on_index
+from weaviate.files.plan.row_reader import Destination, ReadPart, RowReader
+from weaviate.files.plan.row_uuids import KEY_ADVICE
+from weaviate.files.sources.base_source import ROW_ERRORS, Part, Source
+from weaviate.files.sources.exported_schema import needed_classes, read_classes
+from weaviate.files.sources.file_sources import check_options, open_file
+from weaviate.files.sources.import_request import ImportRequest
+from weaviate.files.sources.object_source import PART_ROWS, ObjectSource
+from weaviate.files.sources.table_sources import TABLE_ROWS, open_table
+from weaviate.files.values.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
+from weaviate.warnings import warn_caller
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+class ImportPlanner:
+    """Makes the plan of an import or update, and extends it when later rows bring new columns.
+
+    First call `open`, `find_class`, `survey` and `start`, in this order. `open` and `survey` read the source.
+    `find_class` and `start` are flows, which send requests.
+
+    `level` is the consistency level of the writes. `is_command` is True for `weaviate import`, where the rows of a file
+    of failed objects go to the class and the tenant that they name.
+    """
+
+    source: Source
+    main: Destination
+
+    def __init__(
+        self,
+        objects: Any,
+        request: ImportRequest,
+        connection: BaseConnection,
+        say: Callable[[Note], None],
+        *,
+        level: str | None,
+        is_command: bool = False,
+    ) -> None:
+        if isinstance(objects, Mapping):
+            raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
+        check_options(request.options)
+        self.objects: Any = objects
+        names = row_names(request.given_class, connection)
+        self.request = replace(request, row_names=names, is_strict=connection.validation == "schema")
+        self.is_command = is_command
+        self.is_file = isinstance(objects, (str, os.PathLike))
+        self.is_dry = False
+        """True for a dry run, which must not create a class or a property."""
+        self.other_destinations: dict[tuple[str, str | None], Destination] = {}
+        """The destinations of rows from a file of failed objects, by class and tenant."""
+        self.unchecked_spellings: KeySpellings | None = None
+        """Set as long as rows must pass `check_keys` before they are sent."""
+        self.look_up = UuidLookUp(connection, level)
+        self.older = OlderUuids(self.look_up, self.say)
+        self._connection = connection
+        self._say = say
+        self._reported = set[str]()
+        self._skips = request.if_exists == "skip"
+        self._class = ClassLookUp(None, may_exist=False)
+        self._knows_class = False
+        self._first_row: JsonObject = {}
+        self._first_of_repeated: dict[str, JsonObject] = {}
+        self._has_checked_options = False
+        self._has_only_invalid_rows = False
+
+    @property
+    def is_streamed_update(self) -> bool:
+        """Return True for an update from a source that can be read only once, such as a generator.
+
+        The rows of such an update are looked up without waiting for more rows.
+        """
+        return self.request.patches and self.source.is_stream
+
+    def say(self, note: Note) -> None:
+        """Report a note to the user, unless the same text was already reported."""
+        if note.text not in self._reported:
+            self._reported.add(note.text)
+            self._say(note)
+
+    def open(self) -> None:
+        """Open the source if it is a table or an iterable. Files need the class, so `survey` opens them later."""
+        if not self.is_file:
+            table = self.objects if isinstance(self.objects, Source) else open_table(self.objects)
+            self.source = table or ObjectSource(self.objects, self.request)
+            self._first_row = self.source.first_row()
+
+    def find_class(self) -> Flow[None]:
+        """Fetch the class definition if the import needs it, so that the survey can skip existing properties."""
+        name = self.request.class_name
+        self._knows_class = not name or self.is_file or self.needs_class(self._first_row)
+        if name and self._knows_class:
+            self._class = yield from look_up_class(name)
+            if not (self._class.may_exist or self.request.creates):
+                self._class = ClassLookUp((yield from read_class(name)), may_exist=True)
+
+    def needs_class(self, row: JsonObject) -> bool:
+        """Return True if the class definition is needed to convert this row.
+
+        It is not needed for a plain import of rows that only have integers and the vector that the user named.
+        """
+        request = self.request
+        if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._skips:
+            return True
+        if request.row_names or isinstance(request.uuid, (str, PropertyKey)) or any(request.given_vectors.first()):
+            return True
+        vectors = self.request.roles.vectors or {}
+        return not all(
+            name == vectors.get("") or (type(value) is int and name == property_name(str(name)) not in UUID_NAMES)
+            for name, value in row.items()
+        )
+
+    def survey(self) -> None:
+        """Survey the columns of the source, if it can be read twice, and make the import plan.
+
+        Raises `FileError` if the format of a file is ambiguous.
+        """
+        definition = self._class.definition
+        options = self.request.options
+        if self.is_file:
+            self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
+        elif isinstance(self.source, ObjectSource):
+            self.source.takes_stored_objects = "properties" not in properties_by_name(definition or {})
+        if schema := options.get("schema"):
+            classes = read_classes(Path(schema).read_bytes(), str(schema))
+            self.source.classes = needed_classes(classes, self.request.class_name)
+        plan = ImportPlan(self.source, self.request, self._class)
+        plan.survey()
+        plan.decide()
+        plan.check()
+        if self.source.count is not None and not (self.source.is_file and self.source.is_cut):
+            self.request.given_vectors.check_count(self.source.count - self.source.skipped_count)
+        if may_set_up(plan) and not (self.source.is_cut or self.source.has_failed_rows):
+            self._has_only_invalid_rows = are_all_invalid(
+                plan, map(plan.edits.edit_part, self.source.parts(PART_ROWS, ()))
+            )
+        self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class.may_exist)
+        key = plan.names.uuid
+        if key and plan.derives_uuids:
+            repeats = plan.columns[key].repeats
+            if repeats and repeats.found:
+                self._read_first_rows(key, set(repeats.found))
+
+    def _read_first_rows(self, key: str, wanted: set[str]) -> None:
+        """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""
+        reader = RowReader(self.main.plan)
+        names = [key, *reader.properties]
+        parts = map(self.main.plan.edits.edit_part, self.source.parts(TABLE_ROWS, ()))
+        for row in (row for part in parts for row in part.rows if row.__class__ is dict):
+            if (text := str(row.get(key)).strip()) in wanted:
+                wanted.remove(text)
+                with suppress(*ROW_ERRORS):
+                    values = reader.values.read({name: row.get(name) for name in names})
+                    self._first_of_repeated[values[UUID_COLUMN]] = orjson.loads(encode_json(values, "row"))
+                if not wanted:
+                    return
+
+    def start(self) -> Flow[None]:
+        """Report the notes about the plan, and create the class and the properties that the import needs."""
+        plan = self.main.plan
+        if self.is_command and self.request.class_name and not self.main.may_have_objects:
+            origin = "it is created from its schema" if plan.classes else "the server creates it from the data"
+            self.say(Note(f"{self.request.class_name} does not exist, so {origin}"))
+        first = {name: column.first for name, column in plan.columns.items()}
+        if self.needs_class(first) or any(map(plan.needs_definition, first)):
+            yield from self.fetch_class(self.main)
+        plan.merges_rows = yield from self.older.were_merged(self.main, self._first_of_repeated)
+        yield from self.prepare(self.main)
+
+    def fetch_class(self, destination: Destination) -> Flow[None]:
+        """Fetch the class definition of a destination and pass it to the plan, unless that was already done."""
+        if not destination.knows_class:
+            found = yield from look_up_class(destination.class_name)
+            destination.knows_class = True
+            destination.may_have_objects = found.may_exist
+            plan = destination.plan
+            plan.use_class(found.definition)
+            # Only integers were sent so far, for which auto-schema adds `number` properties. So a property of any other
+            # type was defined by the user, and is not inferred.
+            plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
+
+    def _check_options(self) -> None:
+        """Check once that the options fit the source, as soon as the plan has columns."""
+        if self.main.plan.columns and not self._has_checked_options:
+            for note in check_options_apply(self.main.plan):
+                self.say(note)
+            self._has_checked_options = True
+
+    def prepare(self, destination: Destination, parts: Sequence[Part] = ()) -> Flow[None]:
+        """Finalize the plan for the columns seen so far, create what the schema lacks, and renew the row reader.
+
+        `parts` are the rows that wait for this plan. If all of them are invalid, nothing is created for them.
+        """
+        plan = destination.plan
+        plan.decide()
+        if self._skips and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
+            raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
+        if destination is self.main:
+            self._check_options()
+        plan.fix_types()
+        plan.refuse_old_names()
+        if parts:
+            self._has_only_invalid_rows = may_set_up(plan) and are_all_invalid(plan, parts)
+        if destination.class_name:
+            yield from self._prepare_class(destination)
+        is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
+        if is_derived and destination.may_have_objects and destination.spellings is None:
+            yield from self._find_spellings(destination)
+        destination.follow_plan()
+        if self._has_only_invalid_rows and self.source.is_cut:
+            destination.planned.clear()  # a later row may be valid, and need the class
+
+    def _prepare_class(self, destination: Destination) -> Flow[None]:
+        """Report the notes about the plan, and create the class and the properties that the plan needs.
+
+        Nothing is created in a dry run, or in an update whose rows must fail if they have an unknown property.
+        """
+        plan = destination.plan
+        for note in notes_of(plan):
+            self.say(note)
+        plan.is_hidden = plan.definition is None and destination.may_have_objects
+        if not plan.is_closed:
+            plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
+        if not (self.is_dry or plan.is_closed or self._has_only_invalid_rows):
+            yield from set_up(plan, self.say)
+            for note in notes_on_index(plan):
+                self.say(note)
+
+    def _find_spellings(self, destination: Destination) -> Flow[None]:
+        """Find out under which other uuids the class may have the rows, and set `destination.spellings`."""
+        spellings = KeySpellings(destination, self.say)
+        yield from spellings.learn(self._connection)
+        other = spellings.unseen_uuid()
+        # Without bulk lookups, each additional spelling would cost a request for each row.
+        if self.is_streamed_update:
+            spellings.keep_seen()
+        elif other:
+            finds_in_bulk = yield from self.look_up.finds_in_bulk(destination, other)
+            if not finds_in_bulk:
+                spellings.keep_seen()
+        destination.spellings = spellings
+        if spellings.sample:
+            self.unchecked_spellings = spellings
+
+    def check_keys(self, parts: list[ReadPart]) -> Flow[None]:
+        """Warn before a row is written whose key a stored object has under a uuid that can't be derived from it."""
+        if self.unchecked_spellings is None or not parts:
+            return
+        text = yield from self.unchecked_spellings.check(parts, self.older)
+        if text and (self.is_command or self.source.counter is not None):  # the tasks of Ray show no warnings
+            self.say(Note(text))
+        elif text:
+            warn_caller(text, UserWarning)
+        # Reset this last, so that no row is sent if the warning is raised as an error.
+        if text or not self.unchecked_spellings.strays:
+            self.unchecked_spellings = None
+
+    def destination_of(self, part: Part) -> Destination:
+        """Return the destination of a chunk of rows. That is `main`, unless they come from a file of failed objects.
+
+        Such rows name their class and tenant. They have the columns of an export, so the import's options for columns
+        don't apply.
+        """
+        shard = part.shard
+        if shard is None:
+            return self.main
+        request = self.request
+        if request.uuid == CONTENT:  # the content may have been corrected
+            part.rows = [omit(row, UUID_COLUMN) for row in part.rows]
+        key = (request.class_name, request.tenant)
+        if self.is_command:
+            key = (class_name_of(shard[0]), shard[1] or request.tenant)
+        if key not in self.other_destinations:
+            own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
+            plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False))
+            self.other_destinations[key] = Destination(plan, knows_class=False, may_have_objects=False)
+        return self.other_destinations[key]
