@@ -94,6 +94,23 @@ def test_an_export_batch_of_0_4_0_gives_its_table():
     assert batch.to_dicts()[0]["properties"] == {"title": "Tides"}
 
 
+def test_failed_rows_and_file_errors_of_0_6_0_load():
+    stored = pickle.loads((HERE / "pickles" / "import_failures_0.6.0.pickle").read_bytes())
+
+    assert stored["excel"].failed[0].payload["properties"] == {"pages": "1.5", "year": "a\vb"}
+    assert repr(stored["arrow"].failed[0].payload["properties"]) == "{'at': <date value out of range>}"
+    assert str(stored["error"]) == "the file has no sheet 'Other', it has Sheet"
+
+
+def test_the_types_that_stubs_of_0_4_0_import_from_files_exist():
+    lines = (HERE / "0.4.0" / "library.pyi").read_text("utf-8").splitlines()
+    names = {}
+
+    exec("\n".join(line for line in lines if line.startswith("from weaviate.files")), {}, names)
+
+    assert set(names) == {"_FileOptions_", "_AsyncObjects_", "_Objects_", "_UuidSource_", "_VectorSource_"}
+
+
 def attributes(thing, path=""):
     """Yield the path of each attribute in the objects of ours that a thing has."""
     if isinstance(thing, type):  # a pickle has only the name of a class
