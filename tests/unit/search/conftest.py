@@ -1,17 +1,1 @@
-from contextlib import closing
-
-import pytest
-
-from tests.unit.search.proxy import Proxy
-
-
-@pytest.fixture
-def proxy():
-    """Four books behind a proxy."""
-    with closing(Proxy()) as proxy:
-        client = proxy.client()
-        client.schema.create_class({"class": "Book", "properties": [{"name": "n", "dataType": ["int"]}]})
-        for n in range(4):
-            client.data_object.create({"n": n, "title": "T" * (n + 1), "details": {"isbn": "1"}}, "Book", vector=[1, n])
-        proxy.asked()
-        yield proxy
+from tests.unit.query.conftest import proxy  # noqa: F401 - a fixture

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
 import weaviate
-from tests.unit.search.proxy import FAULTS, Proxy
+from tests.unit.query.proxy import FAULTS, Proxy
 from tests.unit.support import URL
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException, WeaviateBaseError
 
