@@ -21,6 +21,15 @@ def source_folders():
     }
 
 
+def test_the_map_of_the_code_has_every_folder_of_tests():
+    lines = (ROOT / "CONTRIBUTING.md").read_text("utf-8").splitlines()
+    mapped = {line.split()[0] for line in lines if line.startswith("    tests/")}
+
+    folders = {f"tests/{file.relative_to(ROOT).parts[1]}/" for file in ROOT.glob("tests/*/**/*.py")}
+
+    assert mapped == folders
+
+
 def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(architecture.read(source_folders())) == []
 
