@@ -295,7 +295,7 @@ class BaseConnection:
                 raise timeout_error(outcome)
             if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
                 self.retry_policy.refund()
-                outcome = self._with_advice(outcome) if outcome.status_code == 401 else outcome
+                outcome = with_advice_on_credentials(outcome, self.header_functions, has_login=self.login is not None)
                 return outcome if attempt == 1 else replace(outcome, attempts=attempt)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             wait, note = self._next_wait(judged, outcome, deadline, attempt)
@@ -309,9 +309,6 @@ class BaseConnection:
                     del outcome
             else:
                 return replace(outcome, attempts=attempt, note=note)
-
-    def _with_advice(self, refusal: Response) -> Response:
-        return with_advice_on_credentials(refusal, self.header_functions, has_login=self.login is not None)
 
     def _next_wait(
         self, request: Request, failure: Outcome, deadline: Deadline, attempt: int
