@@ -54,8 +54,14 @@ MODULES = (
 NO_ORIGIN = "http://no-page.invalid"
 """The allowed origin of web pages. No page has it. An empty setting would allow all pages."""
 
-_CLUSTER_LOGIN = {"CLUSTER_BASIC_AUTH_USERNAME": "embedded", "CLUSTER_BASIC_AUTH_PASSWORD": secrets.token_urlsafe()}
-"""The login of the cluster port. The servers of one process share it, so that they can form a cluster."""
+_CLUSTER_USER = "CLUSTER_BASIC_AUTH_USERNAME"
+_CLUSTER_PASSWORD = "CLUSTER_BASIC_AUTH_PASSWORD"  # noqa: S105 - the name of a setting
+
+_CLUSTER_LOGIN = {_CLUSTER_USER: "embedded"}
+"""The login of the cluster port. The servers of one process share it, so that they can form a cluster.
+
+The first server that needs the login adds the password.
+"""
 
 
 class EmbeddedDB:
@@ -221,10 +227,13 @@ class EmbeddedDB:
     def _cluster_login(self) -> dict[str, str]:
         """Return the settings that close the cluster port, which serves all objects on all network interfaces."""
         settings = self._settings()
-        has_own_login = any(name in settings for name in _CLUSTER_LOGIN)
+        has_own_login = _CLUSTER_USER in settings or _CLUSTER_PASSWORD in settings
         # The other nodes of a cluster may run in other processes, which don't know the password.
         is_open_cluster = "RAFT_JOIN" in settings and self.api_key is None
-        return {} if has_own_login or is_open_cluster else _CLUSTER_LOGIN
+        if has_own_login or is_open_cluster:
+            return {}
+        _CLUSTER_LOGIN.setdefault(_CLUSTER_PASSWORD, secrets.token_urlsafe())  # atomic, so threads get the same one
+        return _CLUSTER_LOGIN
 
     def _key_settings(self) -> dict[str, str]:
         """Return the settings of a private server. They override the environment of this process."""
