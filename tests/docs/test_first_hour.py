@@ -2,6 +2,7 @@
 
 import re
 import runpy
+import sys
 import tomllib
 from pathlib import Path
 
@@ -9,10 +10,10 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.docs.test_examples import LIBRARY_SCHEMA, ROOT, blocks, shown_output, write_library
 from weaviate import version
 from weaviate.cli.command_line import main as command
-from weaviate.local import ModelVectorizer
+from weaviate.local import ModelVectorizer, serve
 
 ADDRESS = "https://example.com/weaviate-typed"
 
@@ -70,7 +71,7 @@ def downloaded_model():
 
 @pytest.mark.tools
 @pytest.mark.usefixtures("downloaded_model")
-@pytest.mark.parametrize("page", ["guides/semantic-search.md", "recipes/notebooks.md"])
+@pytest.mark.parametrize("page", ["recipes/notebooks.md"])
 def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     namespace = {}
@@ -79,6 +80,25 @@ def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypa
         exec("\n".join(code).replace("http://localhost:8080", ":memory:"), namespace)
         namespace["client"].close()
         assert capsys.readouterr().out.splitlines() == list(shown_output(code))
+
+
+@pytest.mark.tools
+@pytest.mark.usefixtures("downloaded_model")
+def test_the_guide_to_searching_by_meaning_prints_what_it_shows_with_a_real_model(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
+    write_library(tmp_path)
+    namespace = {}
+
+    with serve(grpc_port=None, env={}, vectorizer=ModelVectorizer()) as server:
+        with weaviate.Client(server.url) as client:
+            client.schema.create(str(LIBRARY_SCHEMA))
+
+        for _, code in blocks(ROOT / "docs" / "guides" / "semantic-search.md", ("python", "python no-run")):
+            exec("\n".join(code).replace("http://localhost:8080", server.url), namespace)
+            namespace["client"].close()
+            assert capsys.readouterr().out.splitlines() == list(shown_output(code))
 
 
 def test_the_advice_for_a_file_leads_to_typed_classes(tmp_path, monkeypatch, capsys):

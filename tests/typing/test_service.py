@@ -27,7 +27,7 @@ QUESTIONS = {
 
 
 def test_the_guide_lists_each_piece_that_strict_refuses() -> None:
-    guide = Path(__file__).parents[2].joinpath("docs", "reference", "strict.md").read_text()
+    guide = Path(__file__).parents[2].joinpath("docs", "reference", "type-checking.md").read_text()
 
     assert [name for name in REFUSED["strict"] if f"a {name} |" not in guide] == []
 
