@@ -16,7 +16,7 @@ import weaviate
 from tests import servers
 from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
-from tests.search.program_parts import build_index, reload_tenant, write
+from tests.search.program_parts import build_index, reload_tenant, without_definitions, write
 from tests.servers import NEWEST
 from tests.unit.support import client_of
 from weaviate._core import server_faults as faults
@@ -252,6 +252,24 @@ def test_expired_objects_end_no_reader_early_and_repeat_no_object(url_with):
         assert sorted(each["properties"]["n"] for each in matches) == living
         assert sorted(each["properties"]["n"] for each in exported) == [*range(100)]
         assert numbers(page.do()) == living[::-1][:9]
+
+
+@pytest.mark.since("1.33")
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+@pytest.mark.parametrize("reading", [nullcontext, without_definitions], ids=["with the class", "without it"])
+@pytest.mark.parametrize(("property_", "kept"), [("reply", [0, 2]), ("stars", [2])])
+def test_a_delete_spares_a_text_whose_null_state_is_stale(client, make_class, reading, property_, kept):
+    properties = [prop("n", "int"), prop("reply", "text"), prop("stars", "int")]
+    name = make_class(*properties, invertedIndexConfig={"indexNullState": True})
+    for n, values in enumerate([{"reply": ""}, {}, {"reply": "sea", "stars": 3}]):
+        client.data_object.create({"n": n, **values}, name, uid(n))
+    client.data_object.update({"reply": "?"}, name, uid(0))
+    has_value = {"path": [property_], "operator": "IsNull", "valueBoolean": False}
+
+    with reading():
+        client.batch.delete_objects(name, {"operator": "Not", "operands": [has_value]})
+
+    assert sorted(numbers(client.query.get(name, ["n"]).do())) == kept
 
 
 def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_end):

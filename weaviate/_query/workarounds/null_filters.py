@@ -290,10 +290,12 @@ def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_n
     without a value. A sort puts those objects first. Raises `LookUpError` if there are too many to list.
     """
     key = sort_key(name, "desc" if most_are_null else "asc")
-    definition = yield from server.definition()
-    may_expire = bool(expiry_filter(definition))
+    definition = yield from server.definition_if_known()
+    may_expire = not definition or bool(expiry_filter(definition))
+    # The property may be a number. A sort by one key then omits the objects without a value.
+    sort = [key] if definition else [key, key]
     for most in (_SAMPLE, MOST_RESULTS):
-        rows, limit = yield from server.first_rows(f"{name} {UUID}", most, where=where, sort=[key])
+        rows, limit = yield from server.first_rows(f"{name} {UUID}", most, where=where, sort=sort)
         exceptions = [row for row in rows if _is_null(row[name]) != most_are_null]
         if len(exceptions) < len(rows):
             return uuids_of(exceptions)

@@ -24,6 +24,7 @@ from weaviate._query.conditions import (
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_after
+from weaviate.search.thresholds import DEFAULT_LIMIT
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
@@ -228,7 +229,9 @@ class DescendingSort(Workaround):
         if request.limit is None and len(values) < _SMALLEST_DEFAULT_LIMIT:
             return False
         definition = yield from self.server.definition_if_known()
-        has_expiry = bool(expiry_filter(definition))
+        # Without the definition, a page that has none of the usual sizes may lack expired objects.
+        has_usual_size = len(rows) in {_SMALLEST_DEFAULT_LIMIT, DEFAULT_LIMIT}
+        has_expiry = bool(expiry_filter(definition)) if definition else not has_usual_size
         if request.limit is None and has_expiry:  # the size of the page is unknown
             return False
         if request.limit is not None and not has_expiry:  # the values have run out

@@ -124,7 +124,8 @@ class StaleNullState(Workaround):
         name = property_of(clause) or ""
         definition = yield from self.server.definition_if_known()
         item = properties_by_name(definition).get(name)
-        if item is None or item["dataType"][0] not in {"text", "text[]"}:
+        # Without the definition, any property may be a text.
+        if definition and (item is None or item["dataType"][0] not in {"text", "text[]"}):
             return []
         where = condition(name, "IsNull", valueBoolean=wants_null)
         # Narrow the lookup by the user's filter only if it has no other IsNull condition, because `NullFilter` may
