@@ -10,7 +10,6 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
-from tests.search.search_calls import Nearby
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -109,13 +108,6 @@ class Circumstances:
     def is_sorted_walk_of_shards(self) -> bool:
         return isinstance(self.call, OffsetWalk) and bool(self.call.sort) and self.has_shards()
 
-    def has_expired_in_full_step(self) -> bool:
-        """Return True for a search without a limit that has over 100 objects within its distance, some expired."""
-        if not isinstance(self.call, Nearby) or self.call.boost:
-            return False
-        matches = self.call.matches(self.contents)
-        return len(matches) > 100 and not self.contents.expired.isdisjoint(matches)
-
     def writes_without_definition(self) -> bool:
         return self.call.writes and self.hides_definitions
 
@@ -191,12 +183,6 @@ KNOWN_FAULTS = [
         lambda given, _: given.writes_without_definition() and given.null_index_lacks_objects(given.negated("IsNull")),
         outcomes=("worse than plain",),
         symptom="the call lacks objects.*, with a warning; the plain request",
-    ),
-    KnownFault(
-        "a write by a stale null state, without the definition",
-        "STALE_STATE: the workaround runs only for a property that it knows to be a text",
-        lambda given, _: given.writes_without_definition() and given.any_is("same tokens", given.names("IsNull")),
-        outcomes=("wrong write, as plain is",),
     ),
     KnownFault(
         "NotEqual with only a range index",
@@ -277,13 +263,6 @@ KNOWN_FAULTS = [
         lambda given, _: given.hides_definitions and given.is_sorted_walk_of_shards(),
         outcomes=("worse than plain",),
         symptom="the call repeats objects.*, with a warning; the plain request",
-    ),
-    KnownFault(
-        "all objects within a distance, with expired objects",
-        "the server drops them from the first 100 results, and the client takes the short answer for the whole",
-        lambda given, _: given.has_expired_in_full_step(),
-        outcomes=("worse than plain",),
-        symptom="the call lacks objects",
     ),
     KnownFault(
         "a geo count with expired objects",

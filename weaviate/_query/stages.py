@@ -16,6 +16,7 @@ from weaviate._query.look_ups import count_limit, uuids_of
 from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
+from weaviate._query.workarounds.expired_neighbors import ExpiredNeighbors
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
@@ -69,6 +70,7 @@ FOR_EACH_CLASS = ForEachClass(
     OldVersions,
     NegatedCount,
     OpenDistance,
+    ExpiredNeighbors,
     # These workarounds decide which matches are on the page. The first two may add a sort that the later ones must see.
     RangePage,
     PageOfShards,

@@ -29,9 +29,9 @@ from weaviate.search.search_messages import (
 )
 from weaviate.search.thresholds import (
     DEFAULT_LIMIT,
-    FIRST_STEP,
     FIRST_STEP_WITH_EMBEDDING,
     MOST_RESULTS,
+    THRESHOLD_LIMITS,
     asks_for_all,
     has_threshold,
     needs_embedding,
@@ -48,12 +48,6 @@ if TYPE_CHECKING:
     from weaviate.search.module_calls import Hit
     from weaviate.search.rows import Row
     from weaviate.types import AnyDict, JsonObject
-
-_THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MOST_RESULTS)
-"""The growing limits to try in a search for all objects within a distance.
-
-The server rejects a limit above its QUERY_MAXIMUM_RESULTS.
-"""
 
 _LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
 _MODULES = {"grouped": "GenerativeSearchGrouped", "rerank": "Rerank", "single": "GenerativeSearchSingle"}
@@ -131,7 +125,7 @@ class GetTranslation:
         self._offset = offset or 0
         self._limits = [DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 selects the server's default
         if self._asks_for_all:
-            totals: Sequence[int] = _THRESHOLD_LIMITS
+            totals: Sequence[int] = THRESHOLD_LIMITS
             if needs_embedding(self._arguments):
                 totals = (FIRST_STEP_WITH_EMBEDDING, *totals[2:])
             self._limits = [total - self._offset for total in totals if total > self._offset] or [1]

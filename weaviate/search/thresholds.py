@@ -27,6 +27,12 @@ FIRST_STEP_WITH_EMBEDDING = 1200
 Each repeated search embeds the text again, so this limit already covers all that GraphQL returns without a limit.
 """
 
+THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MOST_RESULTS)
+"""The growing limits to try in a search for all objects within a distance.
+
+The server rejects a limit above its QUERY_MAXIMUM_RESULTS.
+"""
+
 
 def has_threshold(arguments: Mapping[str, Any]) -> bool:
     """Return True if the arguments have a `near...` search with a distance or certainty.

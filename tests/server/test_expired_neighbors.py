@@ -1,0 +1,101 @@
+"""A search for all objects within a distance, in a class that hides its expired objects."""
+
+from contextlib import nullcontext
+from math import hypot
+from uuid import uuid4
+
+import pytest
+
+import weaviate
+from tests.local.conftest import prop
+from tests.search import modules
+from tests.search.program_parts import built, without_definitions
+from tests.servers import NEWEST
+
+NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
+APIS = pytest.mark.parametrize("api", ["auto", "graphql"])
+
+
+def create(client, rows, expired, **settings):
+    """Create a class with these rows. `expired` has the numbers of those that have expired."""
+    name = f"Expiring{uuid4().hex}"
+    expiry = {"enabled": True, "deleteOn": "until", "defaultTtl": 0, "filterExpiredObjects": True}
+    properties = [prop("n", "int"), prop("until", "date"), prop("title", "text")]
+    client.schema.create_class({"class": name, "properties": properties, "objectTtlConfig": expiry, **settings})
+    dated = [row | {"n": n, "until": f"{2000 if n in expired else 2200}-01-01T00:00:00Z"} for n, row in enumerate(rows)]
+    client.batch.import_objects(dated, name)
+    return name
+
+
+def fan(size):
+    """Return rows whose distance from [1, 0] grows with their number."""
+    return [{"vector": [1, n / 100]} for n in range(size)]
+
+
+def up_to(client, name, number):
+    """Return a search for the rows of a `fan` up to a number."""
+    distance = 1 - 1 / hypot(1, (number + 0.5) / 100)
+    return client.query.get(name, ["n", "until"]).with_near_vector([1, 0], distance=distance)
+
+
+def numbers(client, query):
+    return [row["n"] for row in built(client, query)]
+
+
+def connected(url, api):
+    return weaviate.Client(url, additional_config=weaviate.Config(query_api=api))
+
+
+@APIS
+@pytest.mark.parametrize("index", ["hnsw", "flat"])
+@pytest.mark.parametrize("expired", [{7}, {*range(120)}], ids=["one", "the nearest"])
+@pytest.mark.parametrize("reading", [nullcontext, without_definitions], ids=["with the class", "without it"])
+def test_expired_objects_do_not_end_the_search(server, api, index, expired, reading):
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, fan(300), expired, vectorIndexType=index)
+        living = [n for n in range(250) if n not in expired]
+
+        with reading():
+            assert numbers(client, up_to(client, name, 249)) == living
+            assert numbers(client, up_to(client, name, 249).with_sort({"path": ["n"], "order": "desc"})) == living[::-1]
+            assert numbers(client, up_to(client, name, 20)) == [n for n in living if n <= 20]
+            assert len(numbers(client, up_to(client, name, 299))) == 300 - len(expired)
+
+
+def test_local_mode_finds_all_objects_too():
+    with weaviate.Client(":memory:") as client:
+        name = create(client, fan(130), {7})
+
+        assert numbers(client, up_to(client, name, 119)) == [n for n in range(120) if n != 7]
+
+
+@APIS
+def test_expired_objects_do_not_hide_that_the_servers_maximum_is_reached(server, api):
+    with connected(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "150"}).url, api) as client:
+        name = create(client, fan(300), {7})
+
+        with pytest.warns(UserWarning, match="More objects may be within the distance .* 150 at most"):
+            assert len(numbers(client, up_to(client, name, 249))) == 149
+
+
+def test_a_search_by_text_is_embedded_once_and_warns_if_it_may_have_ended_early(server):
+    calls = []
+    settings = {
+        "vectorIndexType": "flat",
+        "vectorizer": "multi2vec-bind",
+        "moduleConfig": {"multi2vec-bind": {"textFields": ["title"]}},
+    }
+    with (
+        modules.serving(calls) as url,
+        connected(server(NEWEST, env=NO_CLEAN_UP | modules.environment(url)).url, "graphql") as client,
+    ):
+        rows = [{"title": "sea", "vector": [*modules.embedding("sea")[:3], n / 100]} for n in range(150)]
+        query = client.query.get(create(client, rows, {*range(0, 150, 10)}, **settings), ["n", "until"])
+        query.with_near_text({"concepts": ["sea"], "distance": 1.9})
+        calls.clear()
+
+        with pytest.warns(UserWarning, match="removes expired objects .* Set a high limit"):
+            query.do()
+
+        assert calls == ["embed"]
+        assert len(numbers(client, query.with_limit(1000))) == 135

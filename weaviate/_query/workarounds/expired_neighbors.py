@@ -1,0 +1,133 @@
+"""The workaround for a search for all objects within a distance, in a class that hides expired objects."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_filter, section
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import METADATA, by_uuids, condition, narrowed, operators_in
+from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate.gql.document import fields_of
+from weaviate.search.thresholds import (
+    FIRST_STEP,
+    FIRST_STEP_WITH_EMBEDDING,
+    MOST_RESULTS,
+    THRESHOLD_LIMITS,
+    asks_for_all,
+    needs_embedding,
+)
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+_THRESHOLDS = frozenset({"certainty", "distance"})
+
+
+class ExpiredNeighbors(Workaround):
+    """Find all objects within a distance, also if some of the nearest objects have expired.
+
+    Symptom: the client raises the limit of such a search until an answer is shorter than its limit. But the server
+    removes expired objects after it has applied the limit, so a short answer may not be complete.
+    Remedy: list the nearest objects until one is beyond the distance. If that takes more than one step, restrict the
+    search to the listed objects, which have not expired. A search by text or media only gets a warning, because each
+    list would cost an embedding.
+    Cost: a cached lookup of the class definition. If the class hides expired objects, or if its definition can't be
+    read, at least one more search.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
+    """
+
+    name = "expired objects within a distance"
+    fault = server_faults.EXPIRED_NEIGHBORS
+    kinds = frozenset({"Get"})
+    triggers = _THRESHOLDS
+
+    def applies(self, request: ClassRequest) -> bool:
+        apis = self.server.connection.apis
+        # A mock may not expect a lookup before a query that works.
+        return asks_for_all(request.arguments) and (apis.is_local_mode or not apis.may_be_mock)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        definition = yield from self.server.definition_if_known()
+        if definition and not expiry_filter(definition):
+            return (yield from rows_of(request))
+        if needs_embedding(request.arguments):
+            rows = yield from rows_of(request)
+            yield from self._warn_if_cut_off(request, request.offset + len(rows), definition)
+            return rows
+        living = yield from self._living_neighbors(request, definition)
+        if living is not None:
+            request = request.changed(where=narrowed(request.where, by_uuids(living)))
+        return (yield from rows_of(request))
+
+    def _living_neighbors(self, request: ClassRequest, definition: JsonObject) -> StageFlow[list[str] | None]:
+        """Return the uuids of the objects within the distance, or None if no expired object can cut the search off."""
+        kind = next(name for name in request.arguments if name.startswith("near"))
+        near = request.arguments[kind]
+        furthest = 2 * (1 - near["certainty"]) if near.get("certainty") else near["distance"]
+        search = {kind: {key: value for key, value in near.items() if key not in _THRESHOLDS}, "where": request.where}
+        selection = " ".join([*_expiry_dates(request, definition), "_additional{id distance}"])
+        within: list[JsonObject] = []
+        candidates = None
+        for step in THRESHOLD_LIMITS:
+            rows, limit = yield from self.server.first_rows(selection, step, **search)
+            within = [row for row in rows if _is_within(row, furthest)]
+            is_complete = len(within) < len(rows)
+            if not is_complete and len(rows) < limit:
+                candidates = candidates or (yield from self._count_matches(request))
+                is_complete = candidates <= limit
+            if is_complete or limit < step:
+                if len(rows) == limit or (is_complete and step == FIRST_STEP):
+                    return None
+                if not is_complete:
+                    Warnings.results_cut_off(limit)
+                break
+        return uuids_of(within)
+
+    def _count_matches(self, request: ClassRequest) -> StageFlow[int]:
+        if "WithinGeoRange" not in operators_in(request.where):
+            return (yield from self.server.count(request.where))
+        # A count is unreliable with a geo filter: see `GeoFilter`.
+        rows, _ = yield from self.server.first_rows(UUID, where=request.where)
+        return len(rows)
+
+    def _warn_if_cut_off(self, request: ClassRequest, found: int, definition: JsonObject) -> StageFlow[None]:
+        """Warn if there are enough expired objects to fill up the `found` results to a limit that the search had."""
+        limits = [FIRST_STEP_WITH_EMBEDDING, MOST_RESULTS]
+        if not self.server.connection.apis.has_search_messages:
+            limits.append(FIRST_STEP)
+        expired = found  # without a count, assume that at most half of the objects have expired
+        if definition:
+            with suppress(LookUpError):
+                expired = yield from self.server.count(_expired_objects(definition))
+        if any(found < limit <= found + expired for limit in limits):
+            server_faults.EXPIRED_NEIGHBORS.warn(request.class_name)
+
+
+def _expiry_dates(request: ClassRequest, definition: JsonObject) -> list[str]:
+    """Return the properties that a lookup must select so that the server hides the expired objects from it.
+
+    Without the class definition, these are all plain properties of the request: see `server_faults.EXPIRED_OBJECTS`.
+    """
+    if date := expiry_filter(definition):
+        return [] if date in METADATA else [date]
+    return [field.name.value for field in (*fields_of(request.given), *request.hidden) if field.selection_set is None]
+
+
+def _is_within(row: JsonObject, furthest: float) -> bool:
+    """Return True if a row is within a distance, with a margin for 32-bit rounding. An infinite distance is null."""
+    distance: float | None = row["_additional"]["distance"]
+    return distance is not None and distance <= furthest + 1e-5 * max(abs(furthest), 1)
+
+
+def _expired_objects(definition: JsonObject) -> JsonObject:
+    """Return a filter for the objects that have expired, according to the clock of this machine."""
+    settings = section(definition, "objectTtlConfig")
+    newest = datetime.now(UTC) - timedelta(seconds=settings.get("defaultTtl") or 0)
+    return condition(settings["deleteOn"], "LessThanEqual", valueDate=newest.isoformat())
