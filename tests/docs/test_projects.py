@@ -1,0 +1,29 @@
+"""The tutorial and the recipes work as they are written. tests/server/test_tutorial.py runs them on real servers."""
+
+import shutil
+
+import pytest
+
+from tests.docs import projects
+from tests.docs.test_examples import ROOT
+
+QUOTING = [projects.RECIPES / "search-page.md", projects.RECIPES / "nightly-sync.md"]
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize(
+    "page", [projects.TUTORIAL, projects.RECIPES / "documents-to-answers.md", *QUOTING], ids=lambda page: page.stem
+)
+def test_the_commands_of_a_page_print_what_it_shows(page, tmp_path):
+    if page in QUOTING:
+        shutil.copytree(ROOT / "examples", tmp_path / "examples")
+
+    projects.follow(page, tmp_path)
+
+
+@pytest.mark.parametrize("page", QUOTING, ids=lambda page: page.stem)
+def test_quoted_code_is_in_its_file(page):
+    quoted = [file for file in projects.files(page) if projects.is_quoted(file.name)]
+
+    assert quoted
+    assert [file.text for file in quoted if file.text not in (ROOT / file.name).read_text()] == []

@@ -1,0 +1,61 @@
+"""The tutorial and the recipe for documents, on a server with the settings of the tutorial's `docker run`."""
+
+import re
+import subprocess
+import sys
+
+import pytest
+
+from tests.docs import projects
+from tests.search import modules
+from tests.servers import NEWEST
+
+pytestmark = pytest.mark.tools
+
+DOCUMENTS = projects.RECIPES / "documents-to-answers.md"
+SERVERS = [
+    pytest.param(version, settings, marks=pytest.mark.starts_server(version), id=name)
+    for name, version, settings in [("1.39", "1.39", {}), ("without_graphql", NEWEST, {"DISABLE_GRAPHQL": "true"})]
+]
+
+
+def start(server, version, settings):
+    """Return the URL of a server like the container. It keeps its own folder, and has only one module."""
+    in_docker = dict(re.findall(r"(?m)^ +-e (\w+)=(\S+)", projects.TUTORIAL.read_text()))
+    del in_docker["PERSISTENCE_DATA_PATH"]
+    return server(
+        version, {**in_docker, **settings, "ENABLE_MODULES": "generative-mistral", "MISTRAL_APIKEY": "none"}
+    ).url
+
+
+def save_files(page, folder):
+    for file in projects.files(page):
+        projects.save(file, folder)
+
+
+def generate(folder):
+    subprocess.run([sys.executable, "-m", "weaviate_codegen.cli"], cwd=folder, capture_output=True, check=True)
+
+
+@pytest.mark.parametrize(("version", "settings"), SERVERS)
+def test_the_program_of_the_tutorial_prints_what_it_shows(server, version, settings, tmp_path):
+    save_files(projects.TUTORIAL, tmp_path)
+    generate(tmp_path)
+
+    projects.run(projects.command_for_a_server(projects.TUTORIAL), tmp_path, start(server, version, settings))
+
+
+@pytest.mark.parametrize(("version", "settings"), SERVERS)
+def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
+    save_files(DOCUMENTS, tmp_path)
+    schema, module = tmp_path / "schema.py", '"generative-openai": {}'
+    assert module in schema.read_text()
+    url, calls = start(server, version, settings), []
+
+    with modules.serving(calls) as provider:
+        # The module of OpenAI would download a tokenizer from the internet, whatever its baseURL is.
+        schema.write_text(schema.read_text().replace(module, f'"generative-mistral": {{"baseURL": "{provider}"}}'))
+        generate(tmp_path)
+        projects.run(projects.command_for_a_server(DOCUMENTS), tmp_path, url, OPENAI_API_KEY="")
+
+    assert calls == ["generate"]
