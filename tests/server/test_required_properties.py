@@ -174,6 +174,21 @@ def test_each_nested_object_of_a_write_needs_its_required_properties(client, pos
     assert stored(client) == UNCHANGED
 
 
+def test_typed_objects_and_arrays_inside_a_dict_are_checked_too(client, post):
+    numpy = pytest.importorskip("numpy")
+
+    for stops in [post.ParcelStops(street="Dam")], numpy.array([{"street": "Dam"}]):
+        row = {"title": "Tea", "weight_grams": 1, "stops": stops}
+        with pytest.raises(ValueError, match=LACKS_CITY):
+            client.data_object.create(row, post.Parcel)
+        with pytest.raises(ValueError, match=LACKS_CITY):
+            client.data_object.update(row, post.Parcel, FIRST)
+        with pytest.warns(UserWarning, match=LACKS_CITY):
+            client.batch.import_objects([row], post.Parcel)
+
+    assert stored(client) == UNCHANGED
+
+
 def test_reading_a_stored_none_names_the_object_and_the_property(client, post):
     client.data_object.replace({"weightGrams": 1, "stops": [{"street": "Quay"}]}, "Parcel", FIRST)
     parcels = [

@@ -13,7 +13,7 @@ from weaviate.exceptions import ResultValueError
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
+    from collections.abc import Callable, Iterator, Mapping, Sequence
 
     from weaviate.classes.property import TypedProperty
 
@@ -47,9 +47,20 @@ def _check_value(property_: TypedProperty, value: Any, error: Callable[[TypedPro
     if value is None and property_.is_required:
         raise error(property_)
     if nested := _checked_inside(property_):
-        for item in filter(is_mapping, value if is_list_or_tuple(value) else [value]):
+        for item in _nested_objects(value):
             for inner in nested:
                 _check_value(inner, item.get(inner.name), _write_error)
+
+
+def _nested_objects(value: Any) -> Iterator[Mapping[str, Any]]:
+    """Yield the nested objects of a value as they are sent. A dict may hold typed objects and arrays too."""
+    if is_mapping(value):
+        yield value
+    elif is_list_or_tuple(value):
+        for item in value:
+            yield from _nested_objects(item)
+    elif convert := getattr(value, "to_dict", None) or getattr(value, "tolist", None):
+        yield from _nested_objects(convert())
 
 
 def _write_error(property_: TypedProperty) -> ValueError:
