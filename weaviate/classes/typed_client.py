@@ -109,7 +109,10 @@ class _Dict(dict[str, Any]):
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: object, handler: Any) -> Any:
-        return handler.generate_schema(dict[str, Any] if cls.model is None else _typed_dict(cls.__name__, cls.model))
+        if cls.model is None:
+            return handler.generate_schema(dict[str, Any])
+        is_row = cls.__name__.rstrip("_").endswith("Row")
+        return handler.generate_schema(_typed_dict(cls.__name__, cls.model, is_row=is_row))
 
 
 class _Argument(_Dict):
@@ -144,17 +147,20 @@ def _dict_type(name: str, model: Any) -> type:
     return type(name, (_Dict,), {"model": model})
 
 
-def _typed_dict(name: str, kind: Any) -> Any:
+def _typed_dict(name: str, kind: Any, *, is_row: bool) -> Any:
     """Return a TypedDict with the properties of `kind`, for which pydantic rejects other keys.
 
-    Every key is optional, because a query may select only some properties.
+    Every key is optional, because a query may select only some properties, and an update may change only some.
+    A required property can be None only in a row, which nothing checks.
     """
     extensions: Any = import_module("typing_extensions")  # pydantic installs it, and needs it before Python 3.12
     keys: dict[str, Any] = {}
     for key, item in properties_of(kind).items():
         inner = getattr(item, "kind", None)
-        one: Any = _typed_dict(inner.__name__, inner) if inner else _PLAIN_TYPES.get(_item_type(item), dict[str, Any])
-        keys[key] = (GenericAlias(list, one) if item.is_reference or item.data_type.endswith("[]") else one) | None
+        plain = _PLAIN_TYPES.get(_item_type(item), dict[str, Any])
+        one: Any = _typed_dict(inner.__name__, inner, is_row=is_row) if inner else plain
+        value: Any = GenericAlias(list, one) if item.is_reference or item.data_type.endswith("[]") else one
+        keys[key] = value if item.is_required and not is_row else value | None
     if name.rstrip("_").endswith("Row"):
         keys |= {"_additional": dict[str, Any], "__typename": str}
     result = extensions.TypedDict(name, keys, total=False)

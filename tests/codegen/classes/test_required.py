@@ -4,6 +4,7 @@ import json
 import types
 from pathlib import Path
 
+import pydantic
 import pytest
 from weaviate_codegen.cli import main
 
@@ -102,6 +103,18 @@ def test_a_project_lists_its_required_properties(generate):
 
     assert main([]) == 0
     assert Path("made.py").read_text() == Path("by_options.py").read_text()
+
+
+@pytest.mark.parametrize("content", [{"title": None}, {"details": {"isbn": None}}])
+def test_pydantic_refuses_none_for_a_required_property_in_data_but_not_in_a_row(generate, content):
+    generate("Article.title", "Article.details.isbn", options=["--client"])
+    made = load()
+    data, row = pydantic.TypeAdapter(made.ArticleData), pydantic.TypeAdapter(made.ArticleRow)
+
+    assert data.validate_python({"wordCount": None}) == {"wordCount": None}
+    assert row.validate_python(content) == content
+    with pytest.raises(pydantic.ValidationError, match="should be a valid string"):
+        data.validate_python(content)
 
 
 PROGRAM = """\
