@@ -19,11 +19,11 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 from weaviate._core.arguments import with_lists
 from weaviate._core.definitions import omit, section
 from weaviate.classes.additional import AdditionalField
-from weaviate.classes.property import PhoneNumber
+from weaviate.classes.property import GeoCoordinates, PhoneNumber
 from weaviate.classes.property_paths import Selectable, field
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
-from weaviate.classes.result_fields import Field, fields_of, is_result_class
+from weaviate.classes.result_fields import Field, assigned_names, fields_of, is_result_class
 from weaviate.classes.result_values import MismatchError, check_value, converted, options_of
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
@@ -89,11 +89,15 @@ def _choices(result_class: type[object]) -> dict[str, _Choice]:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class ResultReader:
-    """Selects the fields of a result class, and creates its objects from typed objects."""
+    """Selects the fields of a result class, and creates its objects from typed objects.
+
+    `assigned` are the fields that the class assigns itself, in `__post_init__`.
+    """
 
     result_class: Any
     selection: tuple[SelectionNode, ...]
     fields: tuple[_FieldReader, ...]
+    assigned: frozenset[str]
 
     def read(self, record: Record, owner: Record | None = None) -> Any:
         """Convert a typed object to an instance of the result class. Raises `ResultValueError` if it does not fit.
@@ -115,25 +119,32 @@ class ResultReader:
     def _create(self, stored: dict[str, Any]) -> Any:
         """Call the result class with the values converted to the annotations of their fields.
 
-        A class may convert values itself, for example in `__post_init__`. So it also gets the values that can't be
-        converted here. If it fails on the converted values, it gets the stored ones.
+        A class may convert values itself. So it gets the stored value of each field that can't be converted here, or
+        that its `__post_init__` assigns. If it turns out to need the other form, it is called once more.
         """
         values = dict(stored)
         unconverted = [reader for reader in self.fields if not reader.convert(values)]
+        changed = [reader for reader in self.fields if values.get(reader.key) is not stored.get(reader.key)]
+        if own := [reader for reader in changed if reader.attribute in self.assigned]:
+            try:
+                return self._checked(values | {reader.key: stored[reader.key] for reader in own}, unconverted + own)
+            except ValueError:  # the class rejects the object
+                raise
+            except Exception:  # noqa: BLE001 - the class does not convert these fields, it only adjusts them
+                return self._checked(values, unconverted)
         try:
             return self._checked(values, unconverted)
         except Exception:
-            changed = [reader for reader in self.fields if values.get(reader.key) is not stored.get(reader.key)]
-            if changed:
+            if changed:  # the class may convert them elsewhere, such as in its own `__init__`
                 with suppress(Exception):  # the first error is reported
-                    return self._checked(stored, [*unconverted, *changed])
+                    return self._checked(stored, unconverted + changed)
             raise
 
     def _checked(self, values: dict[str, Any], unconverted: list[_FieldReader]) -> Any:
         """Call the result class. Raises `TypeError` unless the class has converted the fields of `unconverted`."""
         try:
             result = self.result_class(**values)
-        except Exception:
+        except (AttributeError, TypeError):
             for reader in unconverted:  # a value of the wrong type is the likely cause
                 reader.check(values[reader.key])
             raise
@@ -155,6 +166,7 @@ class _FieldReader:
         self._types, self._container = tuple(target.types), target.container
         self._is_required = choice.is_required if choice else not (target.has_default or target.allows_none)
         self._may_be_empty = choice is None and self._is_required and self._container is not None
+        self._needs_list = target.needs_list
         self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
         self._checks_type = not hasattr(parents[-1], "__pydantic_validator__")
         self._readers = self._inner_readers(parents)
@@ -229,7 +241,7 @@ class _FieldReader:
         if value is None:
             return None
         if not is_list(value):
-            if self._container is not None:
+            if self._needs_list:
                 raise TypeError(f"{self._name} is a list, but the value is {value!r:.80}: change its annotation")
             return self._item(value, owner)
         if self._readers:  # a reference may also lead to classes that the field does not ask for
@@ -246,6 +258,16 @@ class _FieldReader:
             value = uuid.UUID(additional_of(value)["id"])
         if isinstance(value, uuid.UUID) and self._types == (str,):
             return str(value)
+        return self._own_class(value) if isinstance(value, (GeoCoordinates, PhoneNumber)) else value
+
+    def _own_class(self, value: GeoCoordinates | PhoneNumber) -> Any:
+        """Return coordinates or a phone number as the first result class of the annotation that they can fill."""
+        if self._checks_type and type(value) not in self._types:
+            for kind in filter(is_result_class, self._types):
+                fields = [item for item in fields_of(kind) if hasattr(value, item.name) or not item.has_default]
+                if fields and all(hasattr(value, item.name) for item in fields):
+                    parts = {item.key: (getattr(value, item.name), options_of(item.annotation)) for item in fields}
+                    return kind(**{key: converted(*part) for key, part in parts.items()})
         return value
 
     def _only(self, items: list[Any]) -> Any:
@@ -300,7 +322,7 @@ def _reader(kind: Any, result_class: type, parents: tuple[type, ...]) -> ResultR
         raise QueryTypeError(f"no field of {result_class.__name__} is a property of {kind.__name__}")
     identity = [field("_additional", field("id"))] if issubclass(kind, Model) else []  # errors name the object
     selection = (*(node for reader in readers for node in reader.selection()), *identity)
-    return ResultReader(result_class, selection, tuple(readers))
+    return ResultReader(result_class, selection, tuple(readers), assigned_names(result_class))
 
 
 def _checked_source(kind: Any, source: Selectable[Any], name: str) -> Selectable[Any]:

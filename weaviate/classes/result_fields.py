@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Sequence
-from types import NoneType
+import dis
+from collections.abc import Collection, Iterable, MutableSequence, Sequence
+from types import FunctionType, NoneType
 from typing import Annotated, Any, NamedTuple, get_args, get_origin, get_type_hints
 
 from weaviate.classes.result_values import options_of
@@ -34,6 +35,12 @@ class Field(NamedTuple):
     def container(self) -> Any:
         """The field's container type, such as `list` or `set`, or None if the field holds a single value."""
         return next((found for option in options_of(self.annotation) if (found := _container(option))), None)
+
+    @property
+    def needs_list(self) -> bool:
+        """True if the annotation has only containers, unlike `str | list[str]`."""
+        options = [option for option in options_of(self.annotation) if option is not NoneType]
+        return bool(options) and all(map(_container, options))
 
     @property
     def types(self) -> list[Any]:
@@ -77,6 +84,24 @@ def fields_of(kind: Any) -> list[Field]:
     return [Field(name, name, hints.get(name, Any), name in kind._field_defaults) for name in kind._fields]
 
 
+def assigned_names(kind: type) -> frozenset[str]:
+    """Return the attributes that the `__post_init__` of a result class assigns, also in methods that it calls.
+
+    A frozen class assigns with `object.__setattr__(self, "name", value)`, so its strings count too.
+    """
+    assigned: set[str] = set()
+    methods = ["__post_init__", "__attrs_post_init__"]
+    for name in methods:  # the list grows
+        for method in (vars(base).get(name) for base in kind.__mro__):
+            if isinstance(method, FunctionType):
+                code = method.__code__
+                assigned |= {each.argval for each in dis.get_instructions(code) if each.opname == "STORE_ATTR"}
+                if "__setattr__" in code.co_names:
+                    assigned |= {each for each in code.co_consts if isinstance(each, str)}
+                methods += [each for each in code.co_names if each not in methods]
+    return frozenset(assigned)
+
+
 def _attrs_fields(kind: Any, hints: dict[str, Any]) -> list[Field]:
     """Return the fields of an attrs class. A field with a converter takes any value."""
     import attrs
@@ -114,4 +139,6 @@ def _alias(field: Any) -> str | None:
 
 def _container(annotation: Any) -> Any:
     origin = get_origin(annotation) or annotation
+    if origin in (Iterable, Collection, MutableSequence) and any(map(is_result_class, get_args(annotation))):
+        return list  # with other items, a text or an array may fit as it is
     return list if origin is Sequence else origin if origin in (list, tuple, set, frozenset) else None

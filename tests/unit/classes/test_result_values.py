@@ -18,7 +18,7 @@ import typing_extensions
 import weaviate
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author
 from tests.unit.support import UUID
-from weaviate.classes import pick, require
+from weaviate.classes import GeoCoordinates, pick, require
 from weaviate.exceptions import QueryTypeError, ResultValueError
 
 SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
@@ -114,6 +114,7 @@ def test_a_value_is_converted_to_its_annotation(articles, define, name, annotati
         ("published_at", pydantic.AwareDatetime, LATE_EVENING),
         ("title", HasUpper, "open"),
         ("title", Status | str, "open"),
+        ("title", str | list[str], "open"),
         ("word_count", float, 3),
         ("score", int | float, 416.0),
         ("published_at", datetime.date | datetime.datetime, LATE_EVENING),
@@ -250,3 +251,68 @@ def test_post_init_sees_converted_values_and_may_reject_them(articles):
 
     with pytest.raises(ResultValueError, match="does not fit Hit: still open"):
         articles.into(Hit).do()
+
+
+@pytest.mark.parametrize("define", [dataclasses.dataclass(frozen=True), attrs.frozen], ids=["dataclass", "attrs"])
+def test_a_field_that_post_init_assigns_gets_the_stored_value_in_one_call(articles, define):
+    calls = []
+
+    @define
+    class Hit:
+        title: Status
+        published_at: datetime.date
+
+        def __post_init__(self):
+            calls.append(self.title)
+            self.use_utc()
+
+        __attrs_post_init__ = __post_init__
+
+        def use_utc(self):
+            if isinstance(self.published_at, datetime.datetime):
+                object.__setattr__(self, "published_at", self.published_at.astimezone(datetime.UTC).date())
+
+    assert articles.into(Hit).do()[0].published_at == datetime.date(2024, 1, 2)
+    assert calls == [Status.OPEN]
+
+
+def test_post_init_may_adjust_a_converted_value(articles):
+    @dataclasses.dataclass
+    class Hit:
+        score: Decimal
+
+        def __post_init__(self):
+            self.score = self.score.quantize(Decimal("0.01"))
+
+    assert str(articles.into(Hit).do()[0].score) == "416.00"
+
+
+def test_the_error_of_a_class_that_converts_values_itself_is_reported(articles):
+    @dataclasses.dataclass
+    class Hit:
+        title: Path
+
+        def __post_init__(self):
+            self.title = Path(self.title).relative_to("/srv")
+
+    with pytest.raises(ResultValueError, match="does not fit Hit: 'open' is not in the subpath"):
+        articles.into(Hit).do()
+
+
+def test_an_abstract_collection_takes_result_classes(articles):
+    assert value_of(articles, KINDS["dataclass"], "has_authors", Iterable[Writer]) == [Writer(Status.CLOSED)]
+
+
+def test_coordinates_fill_a_result_class():
+    @dataclasses.dataclass
+    class Place:
+        latitude: float
+        longitude: Decimal
+
+    with weaviate.Client(":memory:") as client:
+        client.schema.create(SCHEMA)
+        client.data_object.create(Author(lives_at=GeoCoordinates(52.5, 4.25)))
+
+        place = value_of(client.query.get(Author), KINDS["dataclass"], "lives_at", Place)
+
+    assert repr(place) == repr(Place(52.5, Decimal("4.25")))
