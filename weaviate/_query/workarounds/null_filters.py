@@ -211,7 +211,8 @@ class _Unindexed:
         among = self._request.among
         if among is None:
             where = self._filter
-            number = yield from server.count_negated(where, f"unindexed {self._name}")
+            # Without the data type, a high count ends the workaround, so the count must be current.
+            number = yield from server.count_negated(where, data_type and f"unindexed {self._name}")
         else:
             where = combined("And", self._filter, by_uuids(among))
             number = len(among)
