@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from tests.search.searches import Search
 
 DEFAULT_OCCURRENCES = 5
+DEFAULT_GROUPS = 100
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,4 +106,7 @@ def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | N
     largest = [count for _, count in wanted.most_common(most)]
     if counts.items() <= wanted.items() and sorted(counts.values(), reverse=True)[:most] == largest:
         return None
-    return f"has other figures: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"
+    limit = most or DEFAULT_GROUPS
+    is_cut = len(wanted) > limit and len(counts) >= limit and Counter(counts) <= wanted
+    problem = "has a cut list of values" if is_cut else "has other figures"
+    return f"{problem}: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"

@@ -10,6 +10,7 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
+from tests.search.search_calls import Groups
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -84,6 +85,13 @@ class Circumstances:
     def searches_vectors_in(self, index: str) -> bool:
         search = getattr(self.call, "search", None)
         return search is not None and search.uses_vectors and self.contents.definition["vectorIndexType"] == index
+
+    def groups_beyond_rescore_limit(self) -> bool:
+        if not (isinstance(self.call, Groups) and self.searches_vectors_in("hfresh")):
+            return False
+        return (
+            len(self.call.matches(self.contents)) > self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
+        )
 
     def searches_reloaded_graph_with_deletions(self) -> bool:
         """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
@@ -168,6 +176,12 @@ KNOWN_FAULTS = [
         lambda given, _: given.any_is("same tokens", given.measured() | given.names("IsNull")),
     ),
     KnownFault(
+        "a write by a stale length",
+        "STALE_STATE: only a write by IsNull has a workaround",
+        lambda given, _: given.any_is("same tokens", given.measured()),
+        outcomes=("wrong write, as plain is",),
+    ),
+    KnownFault(
         "stale length after an update to a text without words, on 1.24",
         'STALE_STATE: that version also misses the new length of a text that was changed from "sea" to "?"',
         lambda given, server: not server.since("1.30") and given.measures_changed_text_without_words(),
@@ -233,6 +247,12 @@ KNOWN_FAULTS = [
         is_noted_locally=False,
     ),
     KnownFault(
+        "groups of a vector search in an hfresh index",
+        "RESCORE_LIMIT: the client warns only for a search that asks for all objects",
+        lambda given, server: not server.since("1.40") and given.groups_beyond_rescore_limit(),
+        symptom="lacks objects",
+    ),
+    KnownFault(
         "a geo filter after deletions",
         "GEO_AFTER_DELETES: the index now and then loses another object. Local mode can't know which",
         lambda given, _: "old versions" in given.facts and given.has_area(),
@@ -269,7 +289,7 @@ KNOWN_FAULTS = [
         "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
         lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),
         outcomes=("wrong, as plain is", "worse than plain"),
-        symptom="the call has other figures",
+        symptom="the call has (other figures|a cut list)",
         is_noted_locally=False,
     ),
     KnownFault(
@@ -277,7 +297,7 @@ KNOWN_FAULTS = [
         "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
         lambda given, _: given.cuts_list_of_values(),
         outcomes=("wrong in another way than plain", "worse than plain"),
-        symptom="with a warning; the plain request",
+        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut list)",
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""

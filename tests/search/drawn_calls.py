@@ -56,16 +56,20 @@ class Filters:
         self.indexes = definition["invertedIndexConfig"]
         self.properties = [item for item in definition["properties"] if item["name"] not in ("mark", EXPIRY_DATE)]
         self.changed = changed
-        """The property that the history has changed last. Half of the filters use it."""
+        """The property that the history has changed last. Most filters use it."""
 
     def any(self) -> Row:
         shapes = [self.condition, self.condition, self.range, self.range, self.null, self.null, self.negation]
-        return self.draw.choice([*shapes, self.tree, self.tree, self.area])()
+        where = self.draw.choice([*shapes, self.tree, self.tree, self.area])()
+        return self._maybe_negated(where, 0.4) if where["operator"] == "IsNull" else where
 
     def risky(self) -> Row:
         """Return a filter by which a plain write can reach objects that it does not mean."""
         where = self.draw.choice([self.area, self.area, self.length, self.length, self.null, self._uuids, self.any])()
-        if self.server.since("1.33") and self.draw.random() < 0.6:
+        return self._maybe_negated(where, 0.6)
+
+    def _maybe_negated(self, where: Row, chance: float) -> Row:
+        if self.server.since("1.33") and self.draw.random() < chance:
             return {"operator": "Not", "operands": [where]}
         return where
 
@@ -107,7 +111,10 @@ class Filters:
         return self._comparison(self.property(*VALUE_KEYS), "NotEqual")
 
     def range(self) -> Row:
-        return self._comparison(self.property(*NUMERIC), self.draw.choice(list(RANGES)))
+        item = self.property(*NUMERIC)
+        if item["name"] == "n":  # it has no ties and lacks no value, so it shows fewer faults
+            item = self.property(*NUMERIC)
+        return self._comparison(item, self.draw.choice(list(RANGES)))
 
     def null(self) -> Row:
         if not self.indexes["indexNullState"] and self.draw.random() < 0.95:
@@ -140,7 +147,7 @@ class Filters:
         if self.draw.random() < 0.97:
             fitting = [item for item in fitting if has_index(item)]
         changed = [item for item in fitting if item["name"] == self.changed]
-        return self.draw.choice(changed if changed and self.draw.random() < 0.5 else fitting)
+        return self.draw.choice(changed if changed and self.draw.random() < 0.7 else fitting)
 
     def _metadata(self) -> Row:
         draw = self.draw
@@ -191,9 +198,9 @@ class Calls:
         return with_exact(call, self.filters) if self.server.mostly_exact or self.draw.random() < 0.3 else call
 
     def _any_read(self) -> Call:
-        weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 5}
+        weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 6}
         weights[self._dry_run] = 4
-        searches = {self._depth_walk: 3, self._search_walk: 1, self._groups: 1.5, self._nearby: 0.5}
+        searches = {self._depth_walk: 3, self._search_walk: 1, self._groups: 1.5, self._nearby: 1}
         factor = 50 if self.server.mostly_searches else 1
         weights |= {kind: weight * factor for kind, weight in searches.items()}
         return self.draw.choices(list(weights), list(weights.values()))[0]() or self._page()
@@ -230,7 +237,8 @@ class Calls:
         elif chance < 0.4 and filtered in self._names(*NUMERIC):
             names = [filtered]
         elif chance < 0.8:
-            names = [draw.choice(self._names(*NUMERIC))]
+            numbers = self._names(*NUMERIC)
+            names = [draw.choice(numbers + [name for name in numbers if name != "n"] * 2)]
         else:
             names = draw.sample([*self._names(*VALUE_KEYS), "_id", "_creationTimeUnix"], draw.randint(1, 2))
         return tuple((name, draw.choice(["asc", "desc"])) for name in names)
@@ -324,7 +332,7 @@ class Calls:
     def _reader(self) -> Call:
         draw = self.draw
         where = draw.choice([None, self.filters.range(), self.filters.range(), self.filters.any(), self.filters.any()])
-        options: Row = {"batch_size": draw.choice([self.size // 6 + 2, self.size // 3, 1000])}
+        options: Row = {"batch_size": draw.choice([self.size // 6 + 2, self.size // 6 + 2, self.size // 3, 1000])}
         if draw.random() < 0.4:
             names = [item["name"] for item in self.definition["properties"]]
             options["properties"] = draw.sample(names, draw.randint(1, 3))

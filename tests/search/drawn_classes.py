@@ -97,6 +97,8 @@ FUTURE = "2201-01-01T00:00:00Z"
 def draw_class(draw: Random, server: Abilities) -> Row:
     """Return a definition without the name of the class."""
     names = [draw.choice(["stars", "price", "day"]), *draw.sample(list(DATA_TYPES), draw.randint(2, 4))]
+    if draw.random() < 0.15:
+        names.append("place")
     if server.async_indexing:  # it delays the geo index too
         names = [name for name in names if name != "place"]
     properties = [{"name": "n", "dataType": ["int"]}, {"name": "mark", "dataType": ["int"]}]
@@ -104,8 +106,8 @@ def draw_class(draw: Random, server: Abilities) -> Row:
     definition = {
         "properties": properties,
         "invertedIndexConfig": {
-            "indexNullState": draw.random() < 0.75,
-            "indexPropertyLength": draw.random() < 0.3,
+            "indexNullState": draw.random() < 0.8,
+            "indexPropertyLength": draw.random() < 0.6,
             "indexTimestamps": draw.random() < 0.3,
             "stopwords": {"preset": draw.choice(["en", "none"])},
         },

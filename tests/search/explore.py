@@ -17,7 +17,7 @@ calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.
 * Where it is wrong, the client gets no other objects wrong.
 * No write reaches an object that its filter does not mean.
 * Reported counts are true.
-* Local mode answers as the client does on the server, or one of them warns.
+* Local mode answers as the client does on the server, or one of them warns. Every fourth case checks this.
 
 In most cases, the client has lower thresholds (`lowered_thresholds.py`), so that small classes take the paths of large
 ones. `causes.py` lists the wrong answers that are accepted. Each other kind is printed once, as a program.

@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from tests.search.verdicts import Verdict
 
 FLUSH_SECONDS = 3
+LOCAL_EVERY = 4
+"""One of this many cases also runs on local mode, which more than doubles its time."""
 
 
 class Exploration:
@@ -39,7 +41,10 @@ class Exploration:
 
     def run(self, seeds: Iterable[int], *, end: float = inf, stops_at_first: bool = False) -> list[Verdict]:
         """Run some cases, and return the findings that start a new group. `end` is a time of `time.monotonic`."""
-        runs = [Run(draw_case(seed, self.server), self.url, self.server) for seed in seeds]
+        runs = [
+            Run(draw_case(seed, self.server), self.url, self.server, with_local=seed % LOCAL_EVERY == 0)
+            for seed in seeds
+        ]
 
         def is_over() -> bool:
             verdicts = (verdict for run in runs for verdict in run.verdicts)

@@ -59,9 +59,9 @@ def draw_case(seed: int, server: Abilities) -> Case:
     return Case(
         seed,
         query_api,
-        has_low_thresholds=draw.random() < 0.7,
+        has_low_thresholds=draw.random() < 0.8,
         steps=tuple(History(draw, server).draw_steps()),
-        hides_definitions=draw.random() < 0.1,
+        hides_definitions=draw.random() < 0.15,
     )
 
 
@@ -72,8 +72,8 @@ class History:
         self.draw = draw
         self.server = server
         self.steps: list[Step | Call] = []
-        self.size = draw.choice([8, 8, 8, 25, 25, 25, 25, 60, 60, 220])
-        self.missing = draw.choice([0, 0.15, 0.15, 0.5])
+        self.size = draw.choice([8, 8, 25, 25, 25, 25, 25, 25, 25, 25, 60, 60, 60, 220])
+        self.missing = draw.choice([0, 0.15, 0.15, 0.3, 0.5])
         self.has_upper_case = draw.random() < 0.15
         self.definition: Row = {}
         self.changed: str | None = None
@@ -87,7 +87,7 @@ class History:
             self._patch: 3,
             self._set_texts_without_words: 2,
             self._remove: 3,
-            self._add_property: 4,
+            self._add_property: 6,
             self._add_index: 2,
             self._reload: 2,
             self._recreate: 1,
@@ -98,7 +98,7 @@ class History:
             change()
             if draw.random() < 0.25:  # a write may be the first call after a change
                 self._write_call()
-            self._read(5)
+            self._read(8)
         if self.server.has_own_process and draw.random() < 0.3:
             self.steps.append(Step(FLUSH, facts=("flushed",)))
         self._read(10)
