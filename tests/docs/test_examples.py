@@ -181,6 +181,8 @@ def test_blocks_and_their_output_are_found(tmp_path):
 @pytest.mark.tools
 def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     named = [code for _, code in blocks(ROOT / "docs" / "guides" / "testing.md", ("python no-run",))]
+    named += [code for _, code in blocks(ROOT / "docs" / "guides" / "async.md") if code[0] == "# service.py"]
+    write_library(tmp_path)
     for code in named:
         (tmp_path / code[0].removeprefix("# ")).write_text("\n".join(code))
     environ = os.environ | {"PYTHONPATH": os.pathsep.join([str(tmp_path), *sys.path])}
@@ -188,4 +190,4 @@ def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
 
     finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
 
-    assert "3 passed" in finished.stdout, finished.stdout
+    assert "4 passed" in finished.stdout, finished.stdout

@@ -56,7 +56,7 @@ def test_the_fixtures_and_the_context_manager(run_tests):
 
 
 def test_the_examples_of_the_guide_to_testing(run_tests, tmp_path):
-    guide = (ROOT / "docs" / "guides" / "testing.md").read_text()
+    guide = (ROOT / "docs" / "switching" / "testing-with-v4.md").read_text()
     for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", guide, re.DOTALL):
         (tmp_path / name).write_text(code)
 
