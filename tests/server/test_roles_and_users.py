@@ -1,5 +1,6 @@
 """`client.roles` and `client.users`, on real servers with the settings of the guide."""
 
+import sys
 from datetime import UTC, datetime
 from functools import partial
 from uuid import UUID, uuid4
@@ -8,7 +9,7 @@ import pytest
 
 import weaviate
 from tests.blocking_facade import blocking_client
-from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.docs.test_examples import ROOT, blocks, shown_output, write_library
 from tests.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
@@ -44,8 +45,12 @@ def who_has(key, admin):
         return None
 
 
-def test_the_guide_runs_and_prints_what_it_shows(server, capsys):
+def test_the_guide_runs_and_prints_what_it_shows(server, capsys, tmp_path, monkeypatch):
     url, namespace = server(NEWEST, SETTINGS).url, {}
+    write_library(tmp_path)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
+    capsys.readouterr()  # the generator's output is not part of the page
 
     for line, code in blocks(GUIDE, ("python no-run",)):
         exec(compile("\n" * line + "\n".join(code).replace("http://localhost:8080", url), GUIDE, "exec"), namespace)
