@@ -1,1 +1,1 @@
-"""The REST package, from the server's OpenAPI document."""
+"""Generates the REST package from the server's OpenAPI document. Start with `generate.py`."""

@@ -31,7 +31,11 @@ class KeyView:
 
 @dataclass(frozen=True, slots=True)
 class DictView:
-    """The TypedDict of a model. `odd_keys`, such as "class", can't stand in a class statement."""
+    """The TypedDict of a model.
+
+    `odd_keys` are the keys that are not valid Python names, such as "class". The template declares them in a base
+    class, with the functional syntax of TypedDict.
+    """
 
     name: str
     keys: tuple[KeyView, ...]
@@ -40,12 +44,16 @@ class DictView:
 
 @dataclass(frozen=True, slots=True)
 class Overloads:
-    """An operation for a body that is written out, and for one that is computed."""
+    """The overloads of one operation in `checked.pyi`. They differ in the type of the request body.
+
+    `written` takes a dict literal and checks its keys. `computed` takes a model or a dict in a variable, whose keys are
+    not checked. `unpacked` lets mypy accept a dict literal that unpacks another dict: `{"id": "a", **more}`.
+    """
 
     written: OperationView
     computed: OperationView
     unpacked: OperationView | None
-    """The overload with which mypy takes `{**more}`. It is None for a body that is a list."""
+    """None if the body is a list."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +66,11 @@ class TagView:
 
 
 class CheckedBodies:
-    """Collects `tags` with their operations, and the `dicts` that these need."""
+    """Builds the data for `checked.pyi`.
+
+    `tags` has the operations whose request body has known keys, grouped by tag. `dicts` has a TypedDict for each model
+    in those bodies, including nested models.
+    """
 
     def __init__(self, models: Iterable[ModelProperty], views: Iterable[OperationView]) -> None:
         # A property that refers to a model may be a copy from before the model got its fields.
@@ -90,7 +102,7 @@ class CheckedBodies:
         return f"_{model}Dict"
 
     def _dict(self, model: str) -> DictView:
-        """The server takes null for a missing key."""
+        """Return the TypedDict of a model. Every key also accepts None: the server treats null as a missing key."""
         types = [(item, self._type(item)) for item in self._fields[model]]
         keys = [
             KeyView(name_of(item), type_ if type_ == "Any" else f"{type_} | None", documentation_of(item))

@@ -31,7 +31,7 @@ _RESULTS = (
 _VALIDATION: Json = {
     "properties": {"error": {"items": {"properties": {"message": {"type": "string"}}}}, "valid": {"type": "boolean"}}
 }
-"""The result of `data_object.validate`, which the client makes of a status and an error response."""
+"""The schema of the result of `data_object.validate`. The client builds this result, so the document lacks it."""
 
 _PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "str"}
 
@@ -109,7 +109,11 @@ if MYPY:
 else:
     class {name}({name}Keys): ...
 """
-"""For mypy, `__getitem__` is a protocol without members, because no other overloads would fit those of a method."""
+"""The template for the classes of one response type.
+
+For mypy, `__getitem__` is a property that returns a protocol without members. If it were a method, a plain dict would
+not match its overloads, and could not be assigned to a variable of this type.
+"""
 
 _SETTINGS_TOP = '''"""Class definitions with all their settings. They take no other keys."""
 
@@ -129,13 +133,17 @@ _Named = TypedDict("_Named", {"class": str}, total=False)
 
 
 def dict_type_modules(schemas: Json) -> dict[str, str]:
-    """Return the source code of both modules for the schemas of a normalized OpenAPI document."""
+    """Return the source code of `results.py` and `settings.py` by file name, for normalized OpenAPI schemas."""
     known = with_open_settings(schemas) | {"Validation": _VALIDATION}
     return {"results.py": _Results(known).module(), "settings.py": _Settings(known).module()}
 
 
 class _Types:
-    """Collects the objects that schemas refer to. Those without a name get that of their place."""
+    """Converts OpenAPI schemas to Python annotations, and records the keys and types of each object in `objects`.
+
+    An inline object is named after its parent and its key: `result` in `BatchReferenceResponse` becomes
+    `BatchReferenceResponseResult`.
+    """
 
     def __init__(self, schemas: Json) -> None:
         self._schemas = schemas
@@ -184,7 +192,10 @@ class _Results(_Types):
 
 
 def _result_class(name: str, members: dict[str, str]) -> str:
-    """Other keys are `Hashable`: with `str`, editors would offer no keys."""
+    """Return the source code of a dict subclass with `get` and `__getitem__` overloads for the keys in `members`.
+
+    The `__getitem__` overload for unknown keys takes `Hashable`. With `str`, editors would not suggest the known keys.
+    """
     keys = {
         type_: f"Literal{json.dumps([key for key in members if members[key] == type_])}" for type_ in members.values()
     }
@@ -232,7 +243,11 @@ class _Settings(_Types):
 
 
 def _typed_dict(name: str, members: dict[str, str]) -> str:
-    """Classes and properties are generic, which takes the syntax of a class, and that has no key "class"."""
+    """Return the source code of the TypedDict for one object of a class definition.
+
+    `Class` and `Property` are generic, so they need a class statement. A class statement can't declare the key "class",
+    so `Class` inherits that key from `_Named`.
+    """
     changed = {
         "Class": {"properties": "Sequence[Property[ClassName]]"},
         "NestedProperty": {"dataType": "Required[Sequence[DataType]]", "name": "Required[str]"},

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 Json = dict[str, Any]
 
 TOOLS = {"openapi-python-client": "0.29.1", "ruff": "0.17.5"}
-"""The versions that write `generated/`."""
+"""The tool versions that `generated/` is built with. They are recorded in the lock file."""
 
 _OLDEST_RUFF = "0.8"  # projects have their own, and its versions differ only in the layout of the code
 _TEMPLATES = Path(__file__).parent / "templates"
@@ -56,10 +56,11 @@ def generate(
     shares_unset: bool = False,
     documents_fields: bool = False,
 ) -> Files:
-    """Return the files of the package for a normalized OpenAPI document.
+    """Return the files of the REST package for a normalized OpenAPI document.
 
-    `served` is the document as the server has it, with summaries. `shares_unset` uses the installed `UNSET`.
-    `documents_fields` gives the fields of models the descriptions that `served` has.
+    `served` is the server's original document, which still has summaries and descriptions. With `documents_fields`, its
+    descriptions become the docstrings of model fields. With `shares_unset`, the package imports `UNSET` from the
+    installed REST package instead of defining its own.
     """
     check_tools()
     names = name_operations(document)
@@ -110,10 +111,10 @@ def _minor(version: str) -> list[int]:
 
 
 def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> Json:
-    """Return the document for openapi-python-client.
+    """Return a copy of the document, adjusted for openapi-python-client.
 
-    Formats of strings are removed, because dates and UUIDs stay text. Null is removed, because the templates treat it
-    like a missing property. Operations and tags get the names that they have in the package.
+    String formats are removed, because dates and UUIDs stay strings. Nullable properties become optional, because the
+    templates treat null as a missing property. Operations and tags get the names that they have in the package.
     """
     prepared = copy.deepcopy(dict(document))
     found = [schema for _, schema in schemas(prepared)]
@@ -134,7 +135,7 @@ def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> J
 
 
 def _add_descriptions(prepared: Json, served: Mapping[str, Any], names: tuple[OperationName, ...]) -> None:
-    """Copy the descriptions of properties: those of the named schemas, and of the bodies that have no name."""
+    """Copy the descriptions of named schemas and inline request bodies from `served` to `prepared`."""
     for name, schema in prepared["components"]["schemas"].items():
         _describe(schema, served.get("definitions", {}).get(name, {}))
     for name in names:
@@ -220,7 +221,10 @@ def _build(project: Project, views: Mapping[str, OperationView], version: str) -
 
 
 def _extra_modules(project: Project, views: list[OperationView]) -> None:
-    """Add the modules that openapi-python-client does not have: `operation`, `operations`, `checked`, facades."""
+    """Render the modules that openapi-python-client does not generate.
+
+    These are `operation.py`, `operations.py`, the stubs for checked request bodies, and the facades.
+    """
     from weaviate_codegen.rest.checked_bodies import CheckedBodies
 
     checked = CheckedBodies(project.openapi.models, views)
@@ -235,7 +239,10 @@ def _extra_modules(project: Project, views: list[OperationView]) -> None:
 
 
 def _facades(project: Project, views: list[OperationView], prefix: str) -> None:
-    """Add `RestApi` and a facade for each tag. The names of those for asyncio have a prefix."""
+    """Render `RestApi` and, for each tag, a facade: a class with a method for each operation.
+
+    `prefix` is "Async" for the asyncio versions, and "" for the blocking ones.
+    """
     tags, start = sorted({view.name.tag for view in views}), f"{prefix.lower()}_" if prefix else ""
     classes = {tag: f"{prefix}{pascal_case(tag)}Api" for tag in tags}
     _render(project, "rest_api.py", f"{start}rest_api.py", tags=classes.items(), prefix=prefix, folder=f"{start}facade")

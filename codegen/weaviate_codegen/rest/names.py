@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
 _WORD = re.compile(r"[A-Z]{2,}s(?![a-z])|[A-Z]+(?![a-z])[0-9]*|[A-Z]?[a-z][a-z0-9]*|[0-9]+")
-"""Digits and a plural stay with their word: BM25, text2vec, UUIDs."""
+"""Matches one word of a name. Trailing digits and a plural "s" are part of the word: BM25, text2vec, UUIDs."""
 _ID = re.compile(r"[\w.-]+", re.ASCII)
 _PATH = re.compile(r"/([\w.~:-]+|\{\w+\}|/)*", re.ASCII)
 # Builtin types that methods must not hide from the annotations of their class. `list` is handled by the template.
@@ -26,7 +26,11 @@ _MEMBERS = frozenset({"additional_properties", "from_dict", "to_dict"})
 
 @dataclass(frozen=True, slots=True)
 class OperationName:
-    """The names of an operation: its id in the document, its module, and its method in the facade."""
+    """The names of an operation in the OpenAPI document and in the generated package.
+
+    `method` is the HTTP method. The operation is generated as the module `api.<tag>.<module>`, and users call it as
+    `client.rest.<tag>.<function>()`.
+    """
 
     pointer: str
     operation_id: str

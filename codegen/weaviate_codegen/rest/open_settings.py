@@ -1,4 +1,4 @@
-"""The settings that the OpenAPI document leaves open: those of vector indexes, shards and modules.
+"""Schemas for the settings of vector indexes, shards and modules, which the OpenAPI document leaves untyped.
 
 They follow https://github.com/weaviate/weaviate/tree/v1.39.0/entities/vectorindex and the file `class_settings.go` of
 each module.
@@ -37,7 +37,7 @@ _PROVIDER = (
 
 
 def with_open_settings(schemas: Json) -> Json:
-    """Return the schemas of a document, with those of the open settings."""
+    """Return a copy of a document's schemas in which index, sharding and module settings have types."""
     result = deepcopy(schemas) | _index_schemas() | _module_schemas()
     index = {"vectorIndexConfig": _ref("VectorIndexConfig"), "vectorIndexType": _enum("dynamic flat hfresh hnsw")}
     filled: dict[str, Json] = {
@@ -116,7 +116,11 @@ def _modules(groups: dict[str, str]) -> list[str]:
 
 
 def _object(**members: str | Json) -> Json:
-    """Return the schema of an object. A string lists the keys that have the type of its keyword."""
+    """Return the schema of an object.
+
+    A string argument lists the keys of one type: `integer="ef bits"` declares two integers, and `strings=` declares
+    lists of strings. A dict argument is the schema of the key with that name.
+    """
     properties: Json = {}
     for name, member in members.items():
         if isinstance(member, str):

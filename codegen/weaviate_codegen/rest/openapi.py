@@ -1,7 +1,7 @@
-"""The server's OpenAPI document: converted from Swagger 2.0 to OpenAPI 3.0, corrected, and sorted.
+"""Loads the server's OpenAPI document and normalizes it: converts Swagger 2.0 to OpenAPI 3.0, corrects and sorts it.
 
-Only facts are kept, no descriptions. Keys that are not known here stop the run with their JSON pointer, so that a new
-server version is converted correctly or not at all. The same facts always give the same bytes.
+Descriptions and examples are dropped. An unknown key raises an error with its JSON pointer, so a new server version is
+converted correctly or not at all. The same API always gives the same bytes.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ def load(source: str, access: Access = Access()) -> dict[str, Any]:  # noqa: B00
 
 
 def load_both(source: str, access: Access, *, strict: bool = True) -> tuple[Json, Json]:
-    """Return an OpenAPI document normalized, and as it was. See `patches.apply` for `strict`."""
+    """Load an OpenAPI document, and return it both normalized and unchanged. See `patches.apply` for `strict`."""
     if is_url(source):
         where = endpoint(source, SWAGGER)
         found = fetch_json(where, access)
@@ -98,7 +98,10 @@ def convert(swagger: Mapping[str, Any]) -> Json:
 
 
 def schema(value: Any, at: str) -> Json:
-    """Convert a schema. `x-nullable` becomes `nullable`, and a `$ref` has no other keys."""
+    """Convert a Swagger 2.0 schema to OpenAPI 3.0. `at` is its JSON pointer, for error messages.
+
+    `x-nullable` becomes `nullable`. A nullable `$ref` is wrapped in `allOf`, because a `$ref` can't have other keys.
+    """
     source = _object(value, at)
     _known(source, _SCHEMA, at)
     nullable = source.get("x-nullable") is True
@@ -308,7 +311,7 @@ def resolve(document: Mapping[str, Any], reference: str, at: str) -> Json:
 
 
 def schemas(node: Any, at: str = "") -> Iterator[tuple[str, Json]]:
-    """Yield all schemas of a document, inner schemas first."""
+    """Yield (JSON pointer, schema) for each schema of a document, inner schemas first."""
     if isinstance(node, list):
         for index, item in enumerate(cast("Sequence[Any]", node)):
             yield from schemas(item, pointer(at, index))
@@ -359,7 +362,10 @@ def _types_unsaid(schema: Json) -> None:
 
 
 def _order(schema: Json, at: str) -> None:
-    """Remove defaults, which the server fills in, and sort lists whose order has no meaning."""
+    """Remove the default of a schema, which the server fills in, and sort its `enum` and `required` lists.
+
+    A null in `enum` becomes `nullable`. Raises an error if another value of the enum is not a string.
+    """
     schema.pop("default", None)
     if "enum" in schema:
         values = [value for value in schema["enum"] if value is not None]

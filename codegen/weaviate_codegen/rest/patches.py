@@ -18,7 +18,10 @@ Json = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class AddProperty:
-    """Adds a missing property to a schema, for this and later server versions. `why` is for readers of the table."""
+    """A correction that adds a missing property to a schema, for server version `since` and later.
+
+    `why` documents the entry. No code reads it.
+    """
 
     schema: str
     name: str
@@ -58,9 +61,10 @@ PATCHES = (
 
 
 def apply(document: Json, *, strict: bool = True) -> None:
-    """Apply the corrections for the server version of a document.
+    """Apply the corrections for the document's server version, in place.
 
-    Without `strict`, those that no longer fit are skipped: users of an installed package can't change this table.
+    With `strict`, a correction that no longer fits raises an error. Otherwise it is skipped, because users of an
+    installed package can't change `PATCHES`.
     """
     version: str = document["info"]["version"]
     release, _, stage = version.partition("-")

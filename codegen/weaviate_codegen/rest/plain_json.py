@@ -35,7 +35,7 @@ Shape: TypeAlias = "str | list[Shape] | dict[str, Shape]"
 
 _RENAMED = {"Class": "ClassDefinition", "NestedProperty": "NestedPropertyDefinition", "Property": "PropertyDefinition"}
 _REQUIRED = {"Class": ("class",), "NestedProperty": ("dataType", "name"), "Property": ("dataType", "name")}
-"""Keys that servers insist on. The document has all as optional."""
+"""Keys that the server requires, although the OpenAPI document lists them as optional."""
 
 _PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "str"}
 
@@ -113,6 +113,6 @@ def _shape(schema: Json, names: list[str], depth: int) -> str:
 
 
 def _reference(schema: Json) -> str:
-    """Return the name of the schema that this one stands for, or "". One that may be null is wrapped in `allOf`."""
+    """Return the name of the schema that `schema` refers to, or "". A nullable `$ref` is wrapped in `allOf`."""
     target, *others = schema.get("allOf", [schema])
     return "" if others else str(target.get("$ref", "")).rpartition("/")[2]

@@ -1,7 +1,7 @@
-"""The first line of the docstrings of `client.rest`.
+"""One-line summaries of REST operations, for the docstrings of `client.rest`.
 
-An operation gets the summary that the server's document has for it. Snapshots hold no text of the server, so their
-operations are described here, and a server gives the same code as its snapshot.
+Snapshots contain no text from the server, so their operations are described here. These summaries take precedence, so
+that a server and its snapshot generate the same code. Any other operation gets the summary from the server's document.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 def summary(name: OperationName, served: Mapping[str, Any]) -> str:
-    """Return a sentence that is safe in a docstring, or "". `served` is the document as the server has it."""
+    """Return the first line of an operation's docstring, or "". `served` is the server's original OpenAPI document."""
     operation = served.get("paths", {}).get(name.path, {}).get(name.method.lower(), {})
     text = _OF_SNAPSHOTS.get(name.operation_id) or str(operation.get("summary") or "")
     line = textwrap.shorten(safe_text(text), 105, placeholder=" ...")
@@ -24,7 +24,7 @@ def summary(name: OperationName, served: Mapping[str, Any]) -> str:
 
 
 def safe_text(text: str) -> str:
-    """Return a text of the server without the characters that could end a docstring."""
+    """Replace double quotes, backslashes and unprintable characters, so that text is safe inside a docstring."""
     return "".join(char if char.isprintable() else " " for char in text).replace("\\", "/").replace('"', "'")
 
 

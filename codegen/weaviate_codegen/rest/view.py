@@ -31,7 +31,7 @@ _FUNCTION_NAMES = frozenset({"body", "build", "parse"})
 
 @dataclass(frozen=True, slots=True)
 class FieldView:
-    """A property of a model. `read` is the expression that reads it from a dict, `write` the one for its JSON."""
+    """A property of a model. `read` and `write` are the Python expressions that convert it from and to JSON."""
 
     name: str
     python_name: str
@@ -72,7 +72,10 @@ class ParameterView:
 
 @dataclass(frozen=True, slots=True)
 class AnswerView:
-    """The expression that reads responses with some statuses. `typed` is True if type checkers know its type."""
+    """The success responses of an operation that have the same body type.
+
+    `read` is the Python expression that parses the body. `typed` is True if type checkers can infer its type.
+    """
 
     statuses: tuple[int, ...]
     type: str
@@ -82,7 +85,11 @@ class AnswerView:
 
 @dataclass(frozen=True, slots=True)
 class OperationView:
-    """An operation, for its module and for the facade. `body_model` is the class of the body or its items, or ""."""
+    """An operation, as the templates of its module and its facade need it.
+
+    `body` is the annotation of the request body, and `body_model` is the model class of the body or its items, or "".
+    `models_read` and `models_named` are (module, class) pairs to import: for parsing responses, and for annotations.
+    """
 
     name: OperationName
     path: tuple[ParameterView, ...]
