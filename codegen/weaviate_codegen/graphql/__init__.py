@@ -1,1 +1,1 @@
-"""Types of GraphQL queries, from introspections: `introspection`, then `document`, `naming` and `package`."""
+"""Generates the types of GraphQL queries. Read `introspection.py` first, then `document`, `naming` and `package`."""

@@ -51,7 +51,10 @@ _FITTING = {
     "Date": _COMPARES,
     "Boolean": _EQUALS,
 }
-"""The operators for each kind of value, which no server describes. An operator that is not listed fits all."""
+"""The filter operators that are valid for each value type. An introspection does not have this information.
+
+An operator that is not listed in this module, such as one from a newer server, is allowed for every value type.
+"""
 
 _SPECIAL = {"Null": ("IsNull", "valueBoolean", "bool"), "Geo": ("WithinGeoRange", "valueGeoRange", "types.GeoRange")}
 _ITEMS = {
@@ -62,7 +65,7 @@ _ITEMS = {
     "Date": "str | date",
     "Boolean": "bool",
 }
-"""The items of `valueTextArray` and the like, which the client takes as v3 did."""
+"""The Python type of the items of `valueTextArray`, `valueIntList` and the other list keys from the v3 API."""
 
 _SEARCH_KEYS = {
     "certainty": "float | None",
@@ -74,7 +77,10 @@ _SEARCH_KEYS = {
     "vectorPerTarget": "Mapping[_Name, types.Vector]",
     "weights": "Mapping[_Name, float | Sequence[float]]",
 }
-"""The keys of searches that have names of vectors, or for which the client takes more than the server."""
+"""Annotations that override the server's types for keys of search arguments.
+
+These keys hold names of vectors, or the client accepts more types for them than the server does.
+"""
 
 _SORT_PATH = 'Sequence[_Name | Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]] | _Name'
 
@@ -100,7 +106,7 @@ _RESULTS = {
     "AggregateProperty.text": "TextMetrics",
     "AggregateProperty.text.topOccurrences": "Occurrence",
 }
-"""The objects in results that get a TypedDict. The others are plain dicts."""
+"""The TypedDict names of result objects, by path. Other result objects are typed as plain dicts."""
 
 _RESULT_TYPES = {
     "_additional.generate.error": "str | None",
@@ -109,7 +115,7 @@ _RESULT_TYPES = {
     "_additional.queryProfile": "Any",
     "_additional.vectors": "_T",
 }
-"""What an introspection does not say about results."""
+"""Annotations of result fields, by path, that override the types from the introspection."""
 
 
 def arguments_stub(tree: Tree, naming: Naming) -> str:
@@ -120,7 +126,11 @@ def arguments_stub(tree: Tree, naming: Naming) -> str:
 
 
 def _filters(named: Named) -> Iterator[str]:
-    """Each filter has another key for its value, by which type checkers choose one and report what is wrong in it."""
+    """Yield the TypedDicts of `where` filters, one for each value type.
+
+    Each has its own value key, such as `valueInt`. Type checkers pick the TypedDict by that key, and then report the
+    mistakes in it.
+    """
     operators, keys = named.enums.get("WhereOperator", ()), _keys(named, "Where")
     listed = {*_JOINS, *_FITTING["Text"], *(operator for operator, _, _ in _SPECIAL.values())}
 
@@ -164,7 +174,10 @@ def _searches(named: Named) -> Iterator[str]:
 
 
 def _providers(named: Named) -> Iterator[str]:
-    """A type can't depend on another argument, so the options are those of all providers."""
+    """Yield `Provider`, the names of the generative providers, and the TypedDict `ProviderOptions`.
+
+    `ProviderOptions` has the options of all providers, because the type of one argument can't depend on another.
+    """
     prompt = named.inputs.get("GenerateSingleResult", {})
     providers = {name: type_ for name, type_ in prompt.items() if type_ in named.inputs}
     options: dict[str, set[str]] = {}
@@ -255,7 +268,10 @@ def _arguments(tree: Tree, named: Named) -> str:
 
 
 def _keys(named: Named, name: str, changed: Mapping[str, str] | None = None) -> dict[str, str]:
-    """Return the annotations of an object's keys, or none if the server lacks the object."""
+    """Return the annotation of each key of the input type `name`, or an empty dict if the server lacks the type.
+
+    `changed` has annotations that override the server's types, by key.
+    """
     keys: dict[str, str] = {}
     for key, reference in named.inputs.get(name, {}).items():
         type_ = (changed or {}).get(key) or python_type(reference.removesuffix("!"), module="types.")

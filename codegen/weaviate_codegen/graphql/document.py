@@ -1,4 +1,7 @@
-"""Descriptions of server versions: made from introspections, stored as JSON, and merged into one."""
+"""Documents, which describe the GraphQL API of one server version.
+
+This module builds them from introspections, stores them as JSON, and merges those of several versions.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,10 @@ _ROOTS_OF_ARGUMENTS = frozenset({"Aggregate", "Explore", "Get"})
 
 @dataclass(frozen=True)
 class Document:
-    """The facts about one server version. `classes` is how many classes were compared; `where` is for messages."""
+    """The GraphQL API of one server version, as facts: types by path. `introspection.py` explains the notation.
+
+    `classes` is the number of classes that the facts were derived from. `where` is the file or URL, for error messages.
+    """
 
     version: str
     classes: int
@@ -52,7 +58,10 @@ class Document:
         return (json.dumps({**content, **names}, indent=1, ensure_ascii=False) + "\n").encode()
 
     def in_format_of(self, path: Path) -> Document:
-        """Return the document without what 0.1.0 and 0.2.0 did not store, if one of them wrote the file."""
+        """Return the document in the format of the file at `path`, so that `--check` can compare the two.
+
+        Files written by 0.1.0 and 0.2.0 have no type names and no "Property." facts.
+        """
         if not path.is_file() or b'"names":' in path.read_bytes():
             return self
         facts = {place: type_ for place, type_ in self.facts.items() if not place.startswith("Property.")}
@@ -88,7 +97,7 @@ def fetch(url: str, access: Access) -> Document:
 
 
 def from_introspection(source: Introspection) -> Document:
-    """Make the document of an introspection."""
+    """Build a document from an introspection. Raises an error if it is incomplete or its server version is unknown."""
     if source.version is None:
         raise CodegenError(
             "the server version is not known: put it into the file's name, such as introspection-1.39.json",
@@ -110,9 +119,9 @@ def read(path: Path) -> Document:
 
 
 def read_all(folder: Path) -> list[Document]:
-    """Read the documents graphql-*.json of a folder, the oldest version first.
+    """Read the graphql-*.json documents of a folder, oldest version first.
 
-    Each keeps what the one before it has and its own server could not show.
+    A server only shows the types that its classes and modules use. Each document inherits the rest from the one before.
     """
     found = sorted((read(path) for path in folder.glob("graphql-*.json")), key=_order)
     if not found:
@@ -127,13 +136,16 @@ def _completed(older: Document, newer: Document) -> Document:
 
 
 def with_unseen(older: Facts, newer: Facts) -> Facts:
-    """Return the newer facts, with the older ones that only need other classes or modules to be shown."""
+    """Return `newer`, plus the facts of `older` that the newer server could only show with other classes or modules."""
     unseen = {path: type_ for path, type_ in older.items() if not _would_show(newer, path)}
     return dict(sorted((unseen | newer).items()))
 
 
 def _would_show(facts: Facts, path: str) -> bool:
-    """Return True if these facts would have the path if their server version had it."""
+    """Return True if a server with these facts would show `path`, provided that its version supports the path.
+
+    If so, a missing path means that the version lacks it, and not just that a module or a kind of class was absent.
+    """
     if condition_of(path) == MODULES:
         return False
     root = conditional_root(path)
@@ -160,7 +172,10 @@ def _has_texts(value: object) -> bool:
 
 
 def unite(documents: Sequence[Document]) -> Document:
-    """Unite documents of one server version. They may only differ in what some classes or servers lack."""
+    """Combine the documents of one server version into one.
+
+    Raises an error if they differ in a fact that does not depend on a server's classes or modules.
+    """
     first, *others = documents
     facts = dict(first.facts)
     for document in others:
@@ -183,9 +198,12 @@ class Fact:
     values: dict[str, str] = field(default_factory=dict[str, str])
     """The values of an enum, each with the first version that has it."""
     types: dict[str, str] = field(default_factory=dict[str, str])
-    """All types by the first version that has them, if there was more than one. Enums are not listed."""
+    """The history of the type: each type by the first version that has it. Empty if the type never changed.
+
+    A change in the values of an enum does not count as a change of the type.
+    """
     condition: str | None = None
-    """The condition for a class or server to have it, and everything below it."""
+    """The feature that a class or server needs to have this path and those below it, such as "multi-tenancy"."""
 
 
 @dataclass(frozen=True)
@@ -257,18 +275,18 @@ def _until(path: str, by_version: Mapping[str, Facts], last: str) -> str | None:
 
 
 def enum_values(type_: str) -> list[str]:
-    """Return the values of an enum, and nothing for other types."""
+    """Return the values of an enum type such as "<asc|desc>", or an empty list for any other type."""
     found = _ENUM.search(type_)
     return found[1].split("|") if found else []
 
 
 def with_values(type_: str, values: Iterable[str]) -> str:
-    """Return the type of an enum with other values."""
+    """Return an enum type with its values replaced by `values`, sorted and without duplicates."""
     return _ENUM.sub(f"<{'|'.join(sorted(set(values)))}>", type_)
 
 
 class Tree:
-    """Looks up merged facts by their place."""
+    """A tree view of merged facts, for looking up the fields and arguments below a path."""
 
     def __init__(self, merged: Merged) -> None:
         self.facts: dict[str, Fact] = merged.facts

@@ -1,6 +1,7 @@
-"""Query types for servers without GraphQL: the last introspection, and what the search messages have gained since.
+"""Derives query types from search messages, for servers without GraphQL and for fields that only messages have.
 
-What exists keeps its GraphQL name, because programs use it. What is new gets the name that it has in the messages.
+The result is the last introspection plus the fields that the messages have added. Existing fields keep their GraphQL
+names, because programs use them. New fields get the names that they have in the messages.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ _ROOTS = (
         for kind in ("boolean", "date", "number", "reference", "text")
     ),
 )
-"""Messages, and the paths that have their fields."""
+"""Pairs of a message and the GraphQL path that its fields belong under."""
 
 _MORE_ROOTS = (
     ("GenerativeMetadata", "_additional.generate"),
@@ -43,7 +44,7 @@ _MORE_ROOTS = (
     ("Rerank", "_additional.rerank()"),
     ("SearchReply", "_additional"),
 )
-"""`graphql --messages` leaves these out, so that `--check` accepts the packages that 0.3.0 wrote."""
+"""More pairs like `_ROOTS`. `graphql --messages` omits them, so that `--check` accepts packages written by 0.3.0."""
 
 _RENAMED = {
     "AggregateRequest.filters": "where",
@@ -62,10 +63,13 @@ _RENAMED = {
     "SearchRequest.sortBy": "sort",
     "Targets.combination": "combinationMethod",
 }
-"""Fields that GraphQL calls otherwise."""
+"""The GraphQL names of message fields, where the two names differ."""
 
 _SUPERSEDED = re.compile(r"Hybrid\.alpha|(Hybrid|Near\w+|MetadataResult)\.(vector|vectorPerTarget|targetVectors)")
-"""Deprecated fields. The keys with their names travel in other fields, so they stay if a server drops these."""
+"""Matches deprecated message fields whose query keys remain valid if a server removes the fields.
+
+The client sends the values of these keys in other fields.
+"""
 
 _CALL_RESULTS = "_additional.generate."
 _LEAVES = {
@@ -80,11 +84,14 @@ _LEAVES = {
     "Vectors": "[Float]",
 }
 _OF_THE_PROTOCOL = re.compile(r"uses\d+Api|.+(Present|Bytes)")
-"""Fields that say how a message is encoded, not what is asked."""
+"""Matches message fields that only control the encoding, and so do not become part of a query."""
 
 
 def all_documents(folder: Path) -> list[Document]:
-    """Return the documents of a folder of snapshots, with the versions and the fields that only messages show."""
+    """Return a document for each server version in a folder of snapshots, oldest first.
+
+    Unlike `read_all`, this includes the versions and fields that are only known from message snapshots.
+    """
     documents = {each.version: each for each in read_all(folder)}
     first = version_numbers(_translated(folder).version)
     newer = {_minor(each): each for each in descriptions_in(folder) if version_numbers(each.version) >= first}
@@ -116,7 +123,10 @@ def from_messages(description: Description, folder: Path) -> Document:
 
 
 def with_messages(document: Document, description: Description, folder: Path) -> tuple[Document, set[str]]:
-    """Return a document with what the messages have gained, and the paths of the fields that they have lost."""
+    """Return `document` plus the fields that `description` adds, and the paths of the fields that it removes.
+
+    Both are relative to the baseline messages, see `_translated`. `folder` has the snapshots.
+    """
     found = _Additions(document.facts, _translated(folder).facts, description.facts, _ROOTS + _MORE_ROOTS)
     new = found.facts.keys() - read_all(folder)[-1].facts.keys()
     facts = {_as_in_other_providers(path): found.facts[path] for path in new if "{" not in found.facts[path]}
@@ -124,7 +134,10 @@ def with_messages(document: Document, description: Description, folder: Path) ->
 
 
 def _as_in_other_providers(path: str) -> str:
-    """Return the second name that a field of a new provider gets: GraphQL has `baseURL` and `prompt_tokens`."""
+    """Return the path of a generative provider's field as GraphQL spells it. Other paths are returned unchanged.
+
+    `baseUrl` becomes `baseURL`, and `usage.promptTokens` becomes `usage.prompt_tokens`.
+    """
     above, _, name = path.rpartition(".")
     if path.startswith(_CALL_RESULTS) and above.endswith(".usage"):
         return f"{above}.{re.sub('(?=[A-Z])', '_', name).lower()}"
@@ -132,7 +145,7 @@ def _as_in_other_providers(path: str) -> str:
 
 
 def without(document: Document, paths: Collection[str]) -> Document:
-    """Return a document without these paths, what is below them, and what has their type."""
+    """Return a copy of a document without `paths`, the paths below them, and the fields that refer to their types."""
     starts = tuple(f"{path}{sign}" for path in paths for sign in ".(")
     facts = {
         path: type_
@@ -143,9 +156,10 @@ def without(document: Document, paths: Collection[str]) -> Document:
 
 
 def _translated(folder: Path) -> Description:
-    """Return the messages that the client translates by hand: the first whose version also has an introspection.
+    """Return the baseline messages: the oldest message snapshot whose version also has a GraphQL snapshot.
 
-    A later introspection does not move this line, because it can't show the fields that only messages have.
+    The client has handwritten translations for these messages, and every later field counts as an addition. A newer
+    GraphQL snapshot does not change the baseline, because it can't show the fields that only messages have.
     """
     versions = [each.version for each in read_all(folder)]
     found = next((each for each in descriptions_in(folder) if _minor(each) in versions), None)
@@ -166,7 +180,11 @@ def _below(path: str, place: str) -> str:
 
 
 class _Additions:
-    """Adds to GraphQL facts what the `new` messages have and the `old` ones lack."""
+    """Compares two versions of the messages, starting at `roots`, and maps the differences to GraphQL paths.
+
+    `facts` is a copy of the given facts, plus the fields and enum values that only `new` has. `lost` has the paths of
+    the fields that only `old` has.
+    """
 
     def __init__(
         self, facts: Facts, old: Mapping[str, str], new: Mapping[str, str], roots: Sequence[tuple[str, str]]
@@ -208,7 +226,10 @@ class _Additions:
                 self.facts[below] = with_values(type_, values + self._spelled(inner, added, like=values[0]))
 
     def _add(self, path: str, kind: str, known: Mapping[str, str]) -> None:
-        """Add a field with all that is below it. `known` has the paths of the messages that have a type."""
+        """Add the facts for a new field of message type `kind`, and for all fields below it.
+
+        `known` maps messages to the paths that already describe them. A field of such a type refers to that path.
+        """
         inner = kind.strip("[]")
         if inner in _LEAVES:
             type_ = _LEAVES[inner]
@@ -227,7 +248,10 @@ class _Additions:
         self.facts[path] = kind.replace(inner, type_)
 
     def _spelled(self, enum: str, values: Sequence[str], *, like: str) -> list[str]:
-        """Spell values of an enum as GraphQL does: OPERATOR_CONTAINS_NONE is ContainsNone, if another one is And."""
+        """Convert values of a protobuf enum to GraphQL names, in the letter case of `like`.
+
+        The common prefix is removed: with `like="And"`, OPERATOR_CONTAINS_NONE becomes ContainsNone.
+        """
         # The values that GraphQL has may share more than the others: COMBINATION_METHOD_TYPE_.
         old = [each for each in self._enums[enum] if f"{enum}.{each}" in self._old and "UNSPECIFIED" not in each]
         start = commonprefix([*old, *values]).rfind("_") + 1  # noqa: RUF071 - these are no paths

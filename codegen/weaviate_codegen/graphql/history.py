@@ -1,4 +1,7 @@
-"""The facts of server versions that have no snapshot: a snapshot only says that something came after the one before."""
+"""Reconstructs the GraphQL facts of server versions that have no snapshot.
+
+Two snapshots only show that something changed between them. `ARRIVALS` records the version of each change.
+"""
 
 from __future__ import annotations
 
@@ -16,10 +19,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """The first version in which paths have the type of the next snapshot.
+    """A change between two snapshots: from `version` on, the matching paths have the type of the later snapshot.
 
-    `pattern` matches the end of a path, or of "path=value" for a value of an enum. `type_before` is the type of a path
-    that was there earlier. `why` is for readers of the table.
+    `pattern` matches the end of a path, or of "path=value" for a value of an enum. `type_before` is the earlier type,
+    or None if the path is new. `why` documents the entry.
     """
 
     version: str
@@ -39,11 +42,14 @@ ARRIVALS = (
     Arrival("1.33", r"operator=ContainsNone", "a new filter operator"),
     Arrival("1.37", r"^_additional\.queryProfile", "the profiling of queries"),
 )
-"""Oldest first. What is not listed came with the object that it is part of, or else with its first snapshot."""
+"""The known changes, oldest first. An unlisted new path arrives with its parent, or else with its first snapshot."""
 
 
 def document_at(version: str, snapshots: Sequence[Document]) -> Document:
-    """Return the document of any version. Outside the snapshots, which are sorted, it is the nearest one."""
+    """Return the document for any server version. `snapshots` must be sorted, oldest first.
+
+    A version between two snapshots is reconstructed with `ARRIVALS`. One outside their range gets the nearest snapshot.
+    """
     wanted = version_numbers(version)
     after = next((each for each in snapshots if version_numbers(each.version) >= wanted), snapshots[-1])
     before = next((each for each in reversed(snapshots) if version_numbers(each.version) <= wanted), after)

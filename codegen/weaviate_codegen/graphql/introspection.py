@@ -25,10 +25,10 @@ Json = dict[str, Any]
 Facts = dict[str, str]
 
 ANY_NAME = "*"
-"""Stands for names that users choose: properties and named vectors."""
+"""The wildcard in a path for a name that users choose: a property or a named vector."""
 
 JSON = "Json"
-"""The type of any value: for the maps and structs of messages, which GraphQL has no type for."""
+"""The type that accepts any value. It is used for the maps and structs of messages, which have no GraphQL type."""
 
 _BUILT_IN = frozenset({"Boolean", "Float", "ID", "Int", "String"})
 _OF_EVERY_CLASS = frozenset({"groupedBy", "meta"})
@@ -72,7 +72,7 @@ PROPERTY_KINDS = {
     "mean": "number",
     "mode": "date",
 }
-"""Kinds of properties in `Aggregate`, by a field that only they have."""
+"""The kinds of properties in `Aggregate`, by a field that identifies them. The first matching entry wins."""
 
 # An introspection cannot say why only some classes or servers have something. Differences that are not listed here stop
 # the run.
@@ -93,7 +93,7 @@ CONDITIONS = {
 
 @dataclass(frozen=True)
 class Introspection:
-    """The types of a GraphQL schema by name. `where` is for messages."""
+    """The types of a GraphQL schema by name. `where` is the file or URL, for error messages."""
 
     types: Mapping[str, Json]
     query_type: str
@@ -144,13 +144,13 @@ def _first_message(errors: object) -> str:
 
 
 def condition_of(path: str) -> str | None:
-    """Return what a class or server needs to have this path, or None if all have it."""
+    """Return the feature that a class or server needs to have this path, such as "replication", or None."""
     root = conditional_root(path)
     return None if root is None else CONDITIONS[root]
 
 
 def conditional_root(path: str) -> str | None:
-    """Return the longest start of `path` that is in `CONDITIONS`, or None."""
+    """Return the longest prefix of `path` that is a key of `CONDITIONS`, or None."""
     parts = steps(path)
     candidates = (".".join(parts[:length]) for length in (2, 1))
     return next((candidate for candidate in candidates if candidate in CONDITIONS), None)
@@ -183,7 +183,11 @@ def shared_shape(source: Introspection) -> tuple[Facts, dict[str, str], int]:
 
 
 def require_same(one: Facts, other: Facts, message: str, where: str, *, modules_differ: bool = False) -> None:
-    """Raise an error if facts differ in more than what only some classes, or servers with other modules, have."""
+    """Raise an error if two sets of facts differ.
+
+    One side may lack an entry of `CONDITIONS` with all paths below it. With `modules_differ`, it may also lack single
+    paths below an entry that depends on modules.
+    """
     for path in sorted(one.keys() | other.keys()):
         mine, theirs = one.get(path), other.get(path)
         if mine == theirs:
@@ -216,7 +220,7 @@ def _name(described: Json) -> str:
 
 
 def _named(reference: Json) -> tuple[str, str]:
-    """Return a type as GraphQL writes it, with % instead of the name, and the name."""
+    """Split a type reference into its wrappers and its name: `[Int]!` gives ("[%]!", "Int")."""
     if reference["kind"] == "LIST":
         text, name = _named(reference["ofType"])
         return f"[{text}]", name
@@ -227,18 +231,22 @@ def _named(reference: Json) -> tuple[str, str]:
 
 
 class _Walk:
-    """Yields the facts about types. `above` has the paths of the types that enclose the current one, by name."""
+    """Walks the types of an introspection, yields facts as (path, type), and collects the server's type names.
+
+    In the methods, `above` maps the names of the enclosing types to their paths, to detect recursive types.
+    """
 
     def __init__(self, source: Introspection) -> None:
         self._source = source
         self._chosen = ("", "")
-        """The parts of the current type names that come from the user's names, and their placeholders."""
+        """The user's part of the current type names, and its placeholder, such as ("Article", "{class}")."""
         self._readings: dict[str, set[str]] = {}
 
     def names(self) -> dict[str, str]:
-        """Return the names of the types by path.
+        """Return the server's type names by path, with placeholders for the user's names.
 
-        A name is left out if it is not clear where the class is in it: "Get" is twice in GetObjectsGetSortInpObj.
+        An ambiguous name is left out. For a class called "Get", GetObjectsGetSortInpObj has two places that could be
+        the class name.
         """
         names: dict[str, str] = {}
         for path, readings in sorted(self._readings.items()):
@@ -291,7 +299,11 @@ class _Walk:
         self._chosen = (name, placeholder)
 
     def _type(self, path: str, name: str) -> Json:
-        """Return a type, and note the readings of its name that fit all classes so far."""
+        """Return the type called `name`, and narrow down where the user's names occur in the type name at `path`.
+
+        A reading is the type name with a placeholder in one possible place, or with none. Only the readings that fit
+        all classes so far are kept.
+        """
         if name not in _BUILT_IN:
             chosen, placeholder = self._chosen
             starts = [start for start in range(len(name)) if chosen and name.startswith(chosen, start)]

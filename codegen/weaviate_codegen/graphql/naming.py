@@ -30,10 +30,10 @@ _JOBS = {
     "searches": "HybridSearch",
     "valueGeoRange": "GeoRange",
 }
-"""Types that are named after their purpose instead of their field."""
+"""Type names by field, for the types that are named after their purpose instead of their field."""
 
 _VAGUE = frozenset({"operator", "order", "reasoningEffort", "type", "verbosity"})
-"""Fields whose enums get the name of the object as a prefix."""
+"""Fields whose names are too generic for a type. The parent's name is prepended: `operator` gives WhereOperator."""
 
 _SCALARS = {
     "*": ("Vector", "[Float]|[[Float]]"),
@@ -55,7 +55,11 @@ NAMED_TYPE = re.compile(r"\{\}|<.*>|scalar|\^[^\]!]*")
 
 @dataclass(frozen=True)
 class Named:
-    """All named types. `members` has the paths of each type."""
+    """All named types, by name.
+
+    `inputs` has the fields of each input object with their GraphQL types, `enums` the values of each enum, and
+    `scalars` the types that each custom scalar accepts. `members` has the paths that use each input object or enum.
+    """
 
     inputs: dict[str, dict[str, str]]
     enums: dict[str, tuple[str, ...]]
@@ -64,7 +68,7 @@ class Named:
 
 
 class Naming:
-    """Gives names to the types in a tree."""
+    """Assigns a name to each input object and enum in a tree of facts."""
 
     def __init__(self, tree: Tree) -> None:
         self._tree = tree
@@ -90,7 +94,10 @@ class Naming:
         return Named(inputs, enums, scalars if "scalar" in used else {}, self._members)
 
     def reference(self, path: str, type_: str | None = None) -> str:
-        """Return the type at `path`, or the given type of it, as GraphQL writes it, with the names given here."""
+        """Return the type at `path` in GraphQL notation, with the assigned names: "[{}]" becomes "[Sort]".
+
+        Pass `type_` to convert another type of that path, such as the one from an older server version.
+        """
         return NAMED_TYPE.sub(lambda found: self._named(path, found[0]), type_ or self._tree.facts[path].type)
 
     def name(self, path: str) -> str | None:
@@ -103,7 +110,7 @@ class Naming:
         return self._name_of[text[1:] if text.startswith("^") else path]
 
     def _give_name(self, paths: list[str]) -> None:
-        """Give these paths the first candidate that is not taken."""
+        """Name the type that `paths` share, with the first candidate of the first path that is not taken."""
         for candidate in _candidates(paths[0]):
             if candidate not in self._members:
                 self._members[candidate] = paths
@@ -137,7 +144,7 @@ def _numbered(keys: Mapping[str, object]) -> dict[str, int]:
 
 
 def _shape(tree: Tree, path: str, group: Mapping[str, int]) -> tuple[object, ...]:
-    """Return the fields and values of a type. Types inside it are represented by their groups."""
+    """Return a key for comparing types: the enum values and the fields, with nested types as their `group` numbers."""
     found: list[object] = [*tree.facts[path].values]
     for field, below in tree.fields(path).items():
         type_ = tree.facts[below].type
@@ -148,7 +155,7 @@ def _shape(tree: Tree, path: str, group: Mapping[str, int]) -> tuple[object, ...
 
 
 def _job(path: str) -> str:
-    """Return the purpose of a type, derived from the field that takes it."""
+    """Return the base name of the type at `path`, derived from its field: "Get.nearText.moveTo" gives Move."""
     *above, last = steps(path)
     if last.startswith("("):
         return _pascal(above[-1]) + _pascal(last[1:-1])
@@ -171,7 +178,10 @@ def _candidates(path: str) -> Iterator[str]:
 
 
 def _preference(path: str) -> tuple[int, int, str]:
-    """Return a sort key: the first path of a type decides its name."""
+    """Return a sort key that orders paths by root (`Get` first, see `_ROOTS`), then by depth, then alphabetically.
+
+    A type is named after its first path in this order. If two types compete for a name, the earlier one gets it.
+    """
     parts = steps(path)
     return _ROOTS.index(parts[0]), len(parts), path
 

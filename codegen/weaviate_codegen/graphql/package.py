@@ -43,7 +43,7 @@ def __getattr__(name: str) -> Any:
 
 
 def generate(documents: Sequence[Document], known: Sequence[Document] = ()) -> Files:
-    """Return the files of the package. `known` documents add what the others could not show, see `merge`."""
+    """Return the files of the package. `known` documents fill in facts that `documents` lack, see `merge`."""
     tree = Tree(merge(documents, known))
     naming = Naming(tree)
     modules = {
@@ -58,9 +58,10 @@ def generate(documents: Sequence[Document], known: Sequence[Document] = ()) -> F
 
 
 def known_to(folder: Path, documents: Sequence[Document]) -> list[Document]:
-    """Return the documents that a package was generated with, so that newer ones are no difference.
+    """Return those of `documents` that the existing package in `folder` was generated with.
 
-    Version 0.1.0 used none. It wrote the server version into the first line.
+    `--check` uses only these, so that a snapshot from a later release does not count as a difference. Without a
+    readable package, all are returned. A package from 0.1.0, which has the server version in its first line, used none.
     """
     try:
         text = (folder / "features.py").read_text("utf-8")
@@ -130,7 +131,10 @@ def features_module(tree: Tree, naming: Naming) -> str:
 
 
 class _Maps:
-    """The tables of `features.py`. A key stands for all places where its type is used."""
+    """Collects the tables SINCE, UNTIL, CHANGED and REQUIRES of `features.py`.
+
+    A key such as "Hybrid.searches" covers that field at every path that uses the type Hybrid.
+    """
 
     def __init__(self, tree: Tree, naming: Naming) -> None:
         self._tree = tree
@@ -142,7 +146,7 @@ class _Maps:
         self.requires: dict[str, str] = {}
 
     def add(self, key: str, paths: list[str]) -> None:
-        """Add a key with the facts about the paths that it stands for."""
+        """Add a key to the tables, combining the facts of all `paths` that it covers."""
         facts = [self._tree.facts[path] for path in paths]
         self._since(key, [fact.since for fact in facts])
         for value in sorted({value for fact in facts for value in fact.values}):
@@ -165,7 +169,7 @@ class _Maps:
 
 
 def _key(path: str, naming: Naming) -> str:
-    """Return the key of a path: the path itself, or for a field of a named type "Hybrid.searches"."""
+    """Return the key of a path in `features.py`: "Hybrid.searches" for a field of a named type, or else the path."""
     owner = naming.name(parent(path))
     return path if owner is None else f"{owner}.{steps(path)[-1]}"
 

@@ -63,13 +63,13 @@ class Member(NamedTuple):
 _ARGUMENT_ROOTS = ("Get", "Aggregate", "Explore")
 _DEPRECATIONS = {"AggregateProperty.reference.pointingTo": "Experimental, the format will change"}
 _MORE_MODULES = {"1.31": {"nearAudio": "multi2vec-(google|palm)", "nearVideo": "multi2vec-voyageai"}}
-"""Modules that got an argument later than those in `MODULE_ARGUMENTS`."""
+"""Additions to `MODULE_ARGUMENTS`, by server version: patterns for more modules that provide an argument."""
 
 _GENERATE = "_additional.generate"
 _PROMPTS = (f"{_GENERATE}(singleResult)", f"{_GENERATE}(groupedResult)")
 _NEW_PROVIDER = "{provider}"
 _PROVIDER_MODULES = {"google": "(google|palm)"}
-"""Providers whose module has had another name."""
+"""Patterns for the module names of generative providers whose module was renamed."""
 
 
 class _Member(NamedTuple):
@@ -101,7 +101,7 @@ def schema_module(snapshots: Sequence[Document]) -> bytes:
 
 
 def _lines(key: str, versions: Sequence[_Version]) -> Iterator[str]:
-    """Yield the members of a type as source code, once for each range of versions in which they are the same."""
+    """Yield a `Member(...)` expression for each member of `key` and each unbroken range of versions that has it."""
     having = [version for version in versions if key in version.members]
     for member in sorted({member for version in having for member in version.members[key]}):
         values = [json.dumps(text) for text in member[:2] if text]
@@ -116,7 +116,7 @@ def _lines(key: str, versions: Sequence[_Version]) -> Iterator[str]:
 
 
 class _Version:
-    """The types of one server version."""
+    """The GraphQL types of one server version, as `kinds` and `members`: its share of KINDS and MEMBERS."""
 
     def __init__(self, document: Document, names: Mapping[str, str]) -> None:
         self.numbers = version_numbers(document.version)
@@ -136,9 +136,12 @@ class _Version:
                 self._add(path)
 
     def _open_providers(self) -> list[str]:
-        """Let generative providers take any options, which change with patch releases, and return the providers.
+        """Replace the options of each generative provider with a scalar that accepts anything.
 
-        One that is newer than the snapshots gets the results of OpenAI, as most providers have them.
+        The real options change with patch releases. Also adds the placeholder "{provider}" for providers that are newer
+        than the snapshots. It gets OpenAI's result fields, which most providers share.
+
+        Returns the names of the providers.
         """
         found = [steps(path)[-1] for path, type_ in self._facts.items() if (parent(path), type_) == (_PROMPTS[0], "{}")]
         providers = [*found, "dummy", _NEW_PROVIDER] if found else []  # the server's module for tests has no results
@@ -151,7 +154,10 @@ class _Version:
         return providers
 
     def _copy(self, source: str, target: str, old: str, new: str) -> None:
-        """Add what is at and below `source` to `target`, with `new` for `old` in the names of types."""
+        """Copy the facts at and below `source` to `target`, and replace `old` with `new` in their type names.
+
+        Facts that `target` already has are kept.
+        """
         for path in [path for path in self._facts if f"{path}.".startswith(f"{source}.")]:
             copy = target + path.removeprefix(source)
             self._facts.setdefault(copy, self._facts[path].replace(f"^{source}", f"^{target}"))
@@ -171,7 +177,11 @@ class _Version:
         self.members.setdefault(f"{above}()" if path.endswith(")") else owner, set()).add(member)
 
     def _declare(self, path: str, type_: str) -> str:
-        """Note the kind of the type at `path`, and return its name."""
+        """Register the type at `path` in `kinds` as a scalar, input, object or enum, and return its name.
+
+        `type_` is "scalar", "{}", "<a|b>" or "^path". The values of an enum are also added to `members`. "^path"
+        registers nothing, and returns the name of the type at that other path.
+        """
         if type_.startswith("^"):
             return self._name(type_[1:])
         name = self._name(path)

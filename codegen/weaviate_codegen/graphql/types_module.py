@@ -100,7 +100,7 @@ def _since(versions: Sequence[str], tree: Tree) -> str:
 
 
 def _annotation(reference: str, later: AbstractSet[str]) -> str:
-    """Return the annotation of a key. Types that are defined `later` are in quotes."""
+    """Return the annotation of a TypedDict key. Types in `later` are not defined yet, so they are quoted."""
     text = python_type(reference.removesuffix("!"))
     quoted = json.dumps(text) if reference.strip("[]!") in later else text
     return f"Required[{quoted}]" if reference.endswith("!") else quoted
