@@ -1,4 +1,8 @@
-"""Classes whose names `schema.apply` turned into aliases. Programs know them by the alias, and so do typed classes."""
+"""Names typed classes after the aliases that `schema.apply` created.
+
+A migration may replace the class Article with Article_v2 and an alias Article. Programs still use the name Article, so
+the typed class does too.
+"""
 
 from __future__ import annotations
 
@@ -9,13 +13,14 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 _PREFIX, _ALIAS = "schema-apply-", "schema-apply-alias:"
-"""The starts of the marks that `weaviate/_core/marks.py` describes."""
+"""The prefix of all marks, and that of alias marks. `weaviate/_core/marks.py` explains marks."""
 
 
 def under_aliases(schema: Any, read_aliases: Callable[[], Any] | None) -> Any:
-    """Return a schema with such classes under their aliases. `read_aliases` asks the server if they still hold.
+    """Return the schema without the marks of `schema.apply`, and with each aliased class renamed to its alias.
 
-    A class that references lead to keeps its name, because queries have to use it.
+    `read_aliases` fetches the server's aliases, to check that each still points to its class. If it is None, the marks
+    are trusted. The target of a cross-reference keeps its name, because queries have to use that name.
     """
     if _PREFIX not in str(schema):
         return schema
@@ -36,7 +41,7 @@ def under_aliases(schema: Any, read_aliases: Callable[[], Any] | None) -> Any:
 
 
 def _take_marks(definition: dict[str, Any]) -> list[str]:
-    """Remove the marks of a class, and return those for aliases: "Article=Article_v2"."""
+    """Remove the marks from a class definition, in place, and return its alias marks: "Article=Article_v2"."""
     index: dict[str, Any] = definition.get("invertedIndexConfig") or {}
     stopwords: dict[str, Any] = index.get("stopwords") or {}
     words: list[str] = stopwords.get("removals") or []

@@ -12,7 +12,7 @@ _INSTALLED = "weaviate.classes.client_types"
 
 
 def api_import(api: str | None) -> str:
-    """Return the line of a stub that imports the types of a package, or the installed ones."""
+    """Return the stub's import of the query types: from the package `api`, or the installed types if it is None."""
     return f"from {_INSTALLED if api is None else f'{api}.graphql'} import arguments as _api_\n"
 
 
@@ -35,7 +35,10 @@ def api_of(stub: str) -> str | None:
 
 
 def check_api(api: str, stub: Path) -> None:
-    """Raise an error if the package lacks the types. Checkers ignore the errors of a stub, so they would not say so."""
+    """Raise an error if the package `api` can't be found or has no `graphql/arguments.pyi`.
+
+    Type checkers ignore errors in the generated stub, so they would not report the broken import.
+    """
     steps = api.split(".")
     if not all(step.isidentifier() for step in steps):
         raise CodegenError(f"--api is {api!r}: give the name that programs import, such as my_api or app.my_api")

@@ -1,4 +1,4 @@
-"""The settings of a class: all of its definition that the names and types of its properties don't say."""
+"""Extracts, formats and compares the settings of a class: everything in its definition but names and data types."""
 
 from __future__ import annotations
 
@@ -14,19 +14,26 @@ _COMPUTED = frozenset(
     {"actualCount", "actualVirtualCount", "desiredVirtualCount"}
     | {"bucketGeneration", "searchableBlockmax", "trackDefaultQuantization", "usingBlockMaxWAND"}
 )
-"""Settings that the server chooses."""
+"""Settings that the server computes. They are left out of generated modules."""
 
 _DEFAULTS = {"distance": "cosine", "tokenization": "word"}
-"""Settings that change the results of queries, and whose default is the same on all servers."""
+"""Defaults that a comparison assumes for missing settings. They affect results and are the same on all servers."""
 
 
 def stored_name(name: str) -> str:
-    """Return the name of a property as the server stores it. Those of nested properties stay as they are."""
+    """Return the name of a top-level property as the server stores it, with a lowercase first letter.
+
+    The server does not change the names of nested properties.
+    """
     return name[:1].lower() + name[1:]
 
 
 def settings_of(definition: Mapping[str, Any], key: str = "properties") -> Json:
-    """Return the settings of a class, or of a property. Those of its properties are under `key`, by name."""
+    """Return the settings of a class or property definition.
+
+    `key` is "properties" for a class and "nestedProperties" for a property. The result has the settings of those
+    properties under `key`, by name.
+    """
     own = {name: value for name, value in definition.items() if name not in {"class", "name", "dataType", key}}
     if definition.get("dataType") in (["string"], ["string[]"]):  # a text with another tokenization
         own["tokenization"] = "field" if own.get("tokenization") == "field" else "whitespace"
@@ -48,7 +55,10 @@ def _chosen(settings: Json) -> Json:
 
 
 def settings_text(value: Any, indent: int, used: int = 0) -> str:
-    """Return JSON that has an object on one line if that fits after `used` columns."""
+    """Format settings as JSON with sorted keys, indented by `indent` spaces.
+
+    An object stays on one line if it fits after the `used` columns. The outermost object has a line for each key.
+    """
     line = json.dumps(value, sort_keys=True)
     if not isinstance(value, dict) or not value or 0 < used < 119 - len(line):
         return line

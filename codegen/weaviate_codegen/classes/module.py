@@ -1,4 +1,4 @@
-"""The module of typed classes."""
+"""Generates the source code of a module of typed classes."""
 
 from __future__ import annotations
 
@@ -39,7 +39,10 @@ def __getattr__(name: str) -> typing.Any:
 
 
 def module(classes: Sequence[Class], *, with_client: bool = False, api: str | None = None) -> str:
-    """Return the source code of a module with these classes and `verify`. `api` is the package of its clients."""
+    """Return the source code of a module with these classes and `verify`.
+
+    With `with_client`, the module also provides `TypedClient`. `api` is the generated package that this client uses.
+    """
     parts = [header("classes") + _INTRODUCTION + "\n" + _exports(classes)]
     for item in classes:
         parts += class_sources(item)
@@ -66,7 +69,7 @@ def is_strict(text: str | None) -> bool:
 
 
 def literal(names: Iterable[str]) -> str:
-    """Return the type of these strings."""
+    """Return a `typing.Literal[...]` annotation for these strings, or `typing.Never` if there are none."""
     listed = ", ".join(map(json.dumps, dict.fromkeys(names)))
     return f"typing.Literal[{listed}]" if listed else "typing.Never"
 

@@ -16,7 +16,12 @@ if TYPE_CHECKING:
 
 @dataclass
 class _Declared:
-    """What a module says about a class. Methods and types of `additional` depend on the generator's version."""
+    """The declarations of one class in a generated module, as `--check` compares them.
+
+    `types` and `required` use the server's property names, and `attributes` has (Python name, server name) pairs.
+    `rest` has AST dumps of everything else, such as docstrings. Methods and the type of `additional` are ignored,
+    because they depend on the generator's version.
+    """
 
     is_nested: bool
     types: dict[str, str] = field(default_factory=dict[str, str])
@@ -48,16 +53,17 @@ class _Declared:
 
 
 def _plain_type(annotation: ast.expr) -> str:
-    """Return the type of a property, without what `--strict` and `--required` add to it."""
+    """Return a property's annotation as text, without `wv.` and the parts that `--strict` and `--required` add."""
     text = re.sub(r"(, |\[)(typing\.Literal\[|wv\.Required\]).*", "", ast.unparse(annotation))
     text = re.sub(r"wv\.(strict\.)?|\b_Class", "", text)
     return "Text" if text == "Words" else text + "]" * (text.count("[") - text.count("]"))
 
 
 def differences(old: str, new: str) -> list[str]:
-    """Return a line for each difference in what two modules say about the schema.
+    """Compare the source code of an existing module with a newly generated one, and return a line per difference.
 
-    Missing and changed properties and settings have a line each. All other differences are one line.
+    Missing classes, and missing or changed properties, have a line each. If there are none, each changed setting has a
+    line, and all other differences share one line.
     """
     here, there = _public_classes(old), _public_classes(new)
     lines = [f"{name} is not in the module" for name in there if name not in here]

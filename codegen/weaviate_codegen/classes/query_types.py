@@ -16,7 +16,7 @@ WIDTH = 120
 
 
 def property_type(item: Property, owner: Class, place: str = "") -> str:
-    """Return the annotation of a property. `place` is that of the nested object which has it."""
+    """Return the annotation of a property. For a nested property, `place` is its parent: "Article.details"."""
     kind, _, targets = item.type.removesuffix("]").partition("[")
     if kind.startswith("Object"):
         return f"_{targets}NestedProperty"
@@ -46,7 +46,10 @@ def nested_types(owner: Class, *, is_stub: bool) -> Iterator[str]:
 
 
 def selection_methods(owner: Class, *, is_stub: bool) -> list[str]:
-    """Return the lines of the methods through which a query gives its selection to a class of a `--strict` module."""
+    """Return the lines of the methods that tell type checkers which properties a query has selected.
+
+    Only the classes of a `--strict` module have these methods.
+    """
     if not owner.is_strict:
         return []
     name, default = owner.identifier, f"_{owner.identifier}Properties | wv.strict.Id"
@@ -124,7 +127,7 @@ def _tag(place: str, item: Property) -> str:
 
 
 def _linked(item: Property) -> str:
-    """Return the type of the objects behind a reference, with the selection of the object that has it."""
+    """Return the type of a cross-reference's targets. They get the same selected tags as the referring object."""
     targets = item.type.removeprefix("Reference[").removesuffix("]").split(" | ")
     return " | ".join(name if name == "wv.Model" else f"{name}[wv.strict.Selected]" for name in targets)
 

@@ -17,10 +17,10 @@ if TYPE_CHECKING:
 
 
 def with_required(classes: Sequence[Class], options: Iterable[str]) -> list[Class]:
-    """Return the classes with the properties marked that the options name.
+    """Return the classes with `is_required` set on the properties that the `--required` options name.
 
-    An option is `Article.title`, `Article.details.isbn`, or one of them with `*` as its last part. Properties may have
-    their name on the server or in Python.
+    An option is `Article.title` or `Article.details.isbn`. A `*` as the last part means all properties at that level,
+    except cross-references. A property can be given by its name on the server or in Python.
     """
     owners = {item.name: item.properties for item in classes}
     owners |= {nested.place: nested.properties for item in classes for nested in item.nested}

@@ -43,7 +43,12 @@ _PROPERTY_NAME = re.compile(r"[_A-Za-z][_0-9A-Za-z]*", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class Property:
-    """A property: its name and data types on the server, its Python name and type, and arguments of the type."""
+    """A property of a class or of a nested object.
+
+    `name` and `data_types` are the server's. `attribute` is the Python name, and `type` the descriptor type, such as
+    "Text". `arguments` is the source code of the descriptor's arguments after the name. `old_attribute` is the Python
+    name from versions up to 0.3.0 if it differs. It is kept as an alias.
+    """
 
     name: str
     data_types: tuple[str, ...]
@@ -58,7 +63,10 @@ class Property:
 
 @dataclass(frozen=True, slots=True)
 class Nested:
-    """The nested objects of a property."""
+    """The type of an `object` or `object[]` property.
+
+    `identifier` is the name of its Python class, and `place` the path of the property, such as "Article.details".
+    """
 
     identifier: str
     place: str
@@ -67,7 +75,10 @@ class Nested:
 
 @dataclass(frozen=True, slots=True)
 class Class:
-    """A class, with the nested objects of its properties, innermost first."""
+    """A class of the schema. `name` is the server's name for it, and `identifier` its Python name.
+
+    `nested` has the types of its nested objects at all levels, innermost first. `vectors` lists its named vectors.
+    """
 
     name: str
     identifier: str
@@ -93,7 +104,11 @@ class Class:
 
 @dataclass(slots=True)
 class Reader:
-    """Reads the classes of a schema."""
+    """Converts class definitions to `Class` objects.
+
+    `identifiers` maps class names to Python names, and `chosen` has the `--name` options. `taken` has the Python class
+    names in use, so that nested objects get unique ones.
+    """
 
     identifiers: Mapping[str, str]
     chosen: Mapping[str, str]
@@ -168,7 +183,11 @@ class Reader:
 
 
 def read_schema(document: Any, chosen: Mapping[str, str]) -> list[Class]:
-    """Read the classes of a schema, or one class, sorted by name."""
+    """Return the classes of a schema, sorted by name. `document` may also be a single class definition.
+
+    `chosen` has the Python names from `--name`, by "Class.property". Raises an error if one of them matches no
+    property.
+    """
     if not isinstance(document, dict) or not ("classes" in document or "class" in document):
         raise CodegenError('expected a schema, {"classes": [...]}', "/")
     schema = cast("dict[str, Any]", document)
@@ -263,12 +282,18 @@ def attribute_name(name: str) -> str:
 
 
 def _acronym_name(name: str) -> str | None:
-    """Return "url" for "uRL", which is how servers store "URL". Versions up to 0.3.0 only had the name `u_rl`."""
+    """Return the Python name of a property that starts with an acronym, or None for any other property.
+
+    The server stores "URL" as "uRL". This returns `url`, where versions up to 0.3.0 generated only `u_rl`.
+    """
     return attribute_name(name[0].upper() + name[1:]) if re.match(r"[a-z][A-Z](s?(?![a-z]))", name) else None
 
 
 def forward_name(identifier: str) -> str:
-    """Return the name for a class in annotations before it. There, mypy would take `Exception` for the built-in one."""
+    """Return the name to use for a class in annotations that come before its definition.
+
+    A class that is named like a builtin gets an alias, such as `_ClassException`. Otherwise mypy would use the builtin.
+    """
     return f"_Class{identifier}" if hasattr(builtins, identifier) else identifier
 
 
