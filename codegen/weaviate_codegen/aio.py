@@ -35,7 +35,7 @@ MODULES = {
     "typed_queries": ["classes/queries.py"],
     "users": ["rbac/users.py"],
 }
-"""The generated modules, and the modules of `weaviate` whose classes they have."""
+"""The modules of `weaviate/aio`, each with the blocking modules whose classes it translates."""
 
 _WAITING = {
     *(f"self._connection.{name}" for name in ("close", "drive", "get_meta", "run", "send")),
@@ -48,7 +48,7 @@ _WAITING = {
     "json_object",
     "update_objects",
 }
-"""Functions that become coroutines."""
+"""Calls that do I/O, as the blocking code spells them. The generated code awaits them."""
 
 _NAMES = {
     "Connection": "AsyncConnection",
@@ -66,14 +66,17 @@ _NAMES = {
     "update_objects": "update_objects_async",
 }
 _SETTINGS = {"configure"}
-"""Methods that stay functions, for `async with client.batch.configure(...)`. Statements that wait are left out."""
+"""Methods that stay synchronous, so that `async with client.batch.configure(...)` works.
+
+Their statements that would need `await` are dropped.
+"""
 
 _METHODS = {"__enter__": "__aenter__", "__exit__": "__aexit__"}
 _HOMES = {"ThreadEngine": "weaviate.batch.task_engine"}
-"""The modules of replaced names, if they are others."""
+"""The module that has the replacement of a name in `_NAMES`, if it is not the module of the blocking name."""
 
 _CONNECTING = {"_open", "__enter__", "__exit__"}
-"""Methods of `Client` that `AsyncClient` has in its own way, because a constructor can't wait for the server."""
+"""Methods of `Client` that are not translated. `AsyncClient` has its own, because a constructor can't await."""
 
 _MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, GeneratedApi[RestT_co], RestT_co]):
     """The resources and methods that `AsyncClient` has from `Client`."""
@@ -111,13 +114,16 @@ class _Source:
         self._lines = [0, *accumulate(len(line) for line in self.text.splitlines(keepends=True))]
 
     def span(self, node: ast.expr | ast.stmt) -> tuple[int, int]:
-        """Return the positions of a node in `text`."""
+        """Return the start and end of a node as byte offsets in `text`."""
         last, column = node.end_lineno or node.lineno, node.end_col_offset or 0
         return self._lines[node.lineno - 1] + node.col_offset, self._lines[last - 1] + column
 
 
 def _client_members(text: bytes) -> bytes:
-    """Return the module of `Client`, in which a base class for `AsyncClient` has taken its place."""
+    """Rewrite the source code of `client.py` so that it defines `ClientMembers` instead of `Client`.
+
+    `ClientMembers` is the base class of `AsyncClient`. It has the body of `Client` without the `_CONNECTING` methods.
+    """
     lines, module = text.splitlines(keepends=True), ast.parse(text)
     client = next(node for node in module.body if isinstance(node, ast.ClassDef) and node.name == "Client")
     for method in reversed(client.body):
@@ -129,7 +135,10 @@ def _client_members(text: bytes) -> bytes:
 
 
 class _Classes:
-    """The classes to translate: those with coroutines, and those that name another one of them."""
+    """Finds the methods that become coroutines, and the classes that need an asyncio version.
+
+    A class is in `translated` if it has a coroutine, or if it refers to another translated class.
+    """
 
     def __init__(self, sources: list[_Source]) -> None:
         self._nodes = {name: node for source in sources for name, node in source.classes.items()}
@@ -148,7 +157,7 @@ class _Classes:
         return self._coroutines.get(name, set[str]()).union(*map(self.coroutines, bases))
 
     def waits(self, class_name: str, method: ast.AST, call: ast.AST) -> bool:
-        """Return True if `call`, in a method of a class, becomes a coroutine."""
+        """Return True if `call`, a node in a method of the class `class_name`, is a call that must be awaited."""
         if not isinstance(call, ast.Call):
             return False
         callee, coroutines = ast.unparse(call.func), self.coroutines(class_name)
@@ -158,7 +167,7 @@ class _Classes:
         return callee in _WAITING or (not owner and name in _aliases(method, coroutines))
 
     def _grow(self) -> bool:
-        """Find the coroutines that call coroutines found before. Return False if there are none."""
+        """Mark each method with a call that must be awaited as a coroutine. Return True if any of them is new."""
         size = sum(map(len, self._coroutines.values()))
         for name, node in self._nodes.items():
             self._coroutines.setdefault(name, set()).update(
@@ -206,7 +215,7 @@ class _Writer:
         self._homes = _HOMES | {name: f"weaviate.aio.{homes[name]}" for name in classes.translated}
 
     def module(self) -> str:
-        """Return the source code. It imports more than it needs, which `format_files` removes."""
+        """Return the module's source code. It has unused imports, which `format_files` removes."""
         always, for_types = set[str](), {"from collections.abc import AsyncIterator"}
         bodies = list[str]()
         for source in self._sources:
@@ -229,7 +238,7 @@ class _Writer:
         return f'{start}"""{docstring}"""\n\n{imports}\n\nif TYPE_CHECKING:\n{checked}\n' + "\n\n".join(bodies)
 
     def _own(self, source: _Source, nodes: list[ast.stmt]) -> Iterator[str]:
-        """Return a line for each name that the module of the blocking classes defines itself."""
+        """Yield an import from the blocking module for each name that `nodes` define, except translated classes."""
         for node in nodes:
             names = [node.name] if isinstance(node, (ast.FunctionDef, ast.ClassDef)) else []
             if isinstance(node, (ast.Assign, ast.AnnAssign)):
@@ -238,7 +247,7 @@ class _Writer:
             yield from (f"from {source.name} import {name}" for name in names if name not in self._classes.translated)
 
     def _imports(self, node: ast.stmt) -> Iterator[str]:
-        """Return a line for each name that a statement imports. Translated classes come from the generated modules."""
+        """Yield an import line for each name that `node` imports, with blocking names replaced by asyncio ones."""
         if isinstance(node, ast.Import):
             yield ast.unparse(node)
         elif isinstance(node, ast.ImportFrom):
@@ -291,7 +300,7 @@ class _Writer:
                 yield _Edit(start, end, self._docstring(source.text[start:end].decode()))
 
     def _docstring(self, text: str) -> str:
-        """Return a docstring without its examples, which are for the blocking client."""
+        """Adapt a docstring to asyncio: drop its `>>>` examples, and rename classes in `Class.member` references."""
         shown = "\n\n".join(part for part in text[3:-3].split("\n\n") if not part.lstrip().startswith(">>>")).rstrip()
         shown = re.sub(r"`(\w+)\.", lambda match: f"`{self._renamed(match[1])}.", shown)
         return f'"""{shown}{text[text.rindex(chr(10)) : -3] if chr(10) in shown else ""}"""'
@@ -313,7 +322,7 @@ class _Writer:
 
 
 def _without_comments(text: str) -> str:
-    """Remove comments about the blocking code. Those for tools stay."""
+    """Remove comments, which describe the blocking code. The `ignore[...]` comments for type checkers stay."""
     lines = text.splitlines()
     for token in tokenize.generate_tokens(io.StringIO(text).readline):
         if token.type == tokenize.COMMENT and "ignore[" not in token.string:

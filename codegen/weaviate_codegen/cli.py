@@ -29,7 +29,7 @@ _DESCRIPTION = (
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run a command. Returns 0 on success, 1 after an error or if `--check` finds a difference."""
+    """Run a command. Returns 1 after an error, if `--check` finds a difference or `diff` a breaking change, else 0."""
     escape_unknown_characters()
     parser = CommandParser(prog="weaviate-codegen", description=_DESCRIPTION)
     parser.add_argument(
@@ -152,7 +152,7 @@ def _graphql(args: Namespace) -> int:
 
 
 def _server_document(args: Namespace, known: Sequence[Document]) -> Document:
-    """Ask a server for its query types. If it can't tell them, take those that are known of its version."""
+    """Fetch a server's query types. If it has no introspection, use the installed description of its version."""
     from weaviate_codegen.graphql import document, history
 
     try:
@@ -308,7 +308,7 @@ def _write(args: Namespace, files: Files, document: bytes, version: str) -> int:
 
 
 _API = {"rest": ("facade/", "models/"), "graphql": ("tables.py", "types.py"), "messages": ("",)}
-"""The files that describe the server's API, by command."""
+"""Path prefixes of the generated files that `--check` compares, by command. These files describe the server's API."""
 
 
 def _write_document(path: Path, content: bytes, *, check: bool) -> list[str]:

@@ -81,7 +81,7 @@ def newest_snapshot(api: str) -> Path:
 
 
 def _load(source: str, access: Access) -> tuple[str, str, Any]:
-    """Return the kind, the server version and the content of a description."""
+    """Load a file or URL, and return the API that it describes, its server version and its content."""
     content: Any = None if is_url(source) else read_json(source)
     if isinstance(content, dict) and "facts" in content:
         found = cast("Json", content)

@@ -107,7 +107,7 @@ def _descriptor(data: bytes) -> Json:
 
 
 def _used_by_main(files: Sequence[Json]) -> list[Json]:
-    """Leave out the files of other services, such as the health check."""
+    """Return the files without those that define other services, such as the health check."""
     return [file for file in files if file["name"] == MAIN_FILE or "service" not in file]
 
 
@@ -156,7 +156,7 @@ def _name(place: str) -> str:
 
 
 def _facts_of(place: str, types: Mapping[str, Json]) -> Iterator[tuple[str, str, list[str]]]:
-    """Yield the fields of a message, or the values of an enum, with the types that they use."""
+    """Yield (name, fact, types used) for each field of a message or value of an enum. `place` is its full name."""
     type_ = types[place]
     for value in type_.get("value", ()):
         yield value["name"], str(value["number"]), []
@@ -173,7 +173,10 @@ def _facts_of(place: str, types: Mapping[str, Json]) -> Iterator[tuple[str, str,
 
 
 def _kind(field: Json, types: Mapping[str, Json]) -> tuple[str, list[str]]:
-    """Return the type of a field as text, "[X]" for lists and "{X}" for maps, and the message or enum in it."""
+    """Return the type of a field as text, and a list with the full name of the message or enum that it uses, if any.
+
+    A list is written as "[X]" and a map as "{X}".
+    """
     place = field.get("typeName", "")
     entry = types.get(place, {})
     if entry.get("options", {}).get("mapEntry"):
@@ -208,7 +211,7 @@ def read(path: Path) -> Description:
 
 @dataclass(slots=True)
 class Tables:
-    """The content of the modules `tables` and `types`."""
+    """The merged facts of several server versions: the input for `tables.py`, `types.py` and `numbers.py`."""
 
     versions: list[str]
     methods: dict[str, list[str]] = field(default_factory=dict[str, "list[str]"])
@@ -235,7 +238,7 @@ def generate(descriptions: Sequence[Description]) -> Files:
 
 
 def _tables(ordered: Sequence[Description]) -> Tables:
-    """Unite descriptions, the oldest first."""
+    """Merge descriptions that are sorted oldest first. If a fact has changed, the newest version wins."""
     tables = Tables(list(dict.fromkeys(description.version for description in ordered)))
     since = {name: description.version for description in reversed(ordered) for name in description.facts}
     facts = {name: fact for description in ordered for name, fact in description.facts.items()}
@@ -261,7 +264,11 @@ def _tables(ordered: Sequence[Description]) -> Tables:
 
 
 def _mark_nulls(tables: Tables) -> None:
-    """Mark the messages in replies with "?": servers write null for those that are not set, except in groups."""
+    """Append "?" to the type of each field in a reply that holds a message, in place.
+
+    Servers send null for such a field if it is not set. Fields of a oneof group are omitted instead, so they get no
+    "?".
+    """
     waiting = [reply.strip("[]") for _, reply in tables.methods.values()]
     replies: set[str] = set()
     while waiting:

@@ -1,4 +1,7 @@
-"""What a server has that the installed package lacks, in the words of the calls that use it."""
+"""The report that `weaviate-codegen all` prints: the features that a server has and the installed package lacks.
+
+Where possible, a feature is shown as the client call that uses it.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +50,10 @@ def news(api: WholeApi) -> list[str]:
 
 
 def _beyond(facts: Mapping[str, str], others: Mapping[str, str]) -> list[str]:
-    """Return the methods and fields that the others lack, without those inside types that they lack as a whole."""
+    """Return the methods, fields and enum values that are in `facts` but not in `others`.
+
+    The members of a type that `others` lacks entirely are not listed.
+    """
     types = {place.partition(".")[0] for place in others}
     return sorted(place for place in facts.keys() - others if "." not in place or place.partition(".")[0] in types)
 

@@ -1,4 +1,7 @@
-"""Writes generated files: all of them or none, and never over files of users or of another command."""
+"""Writes, compares and formats generated files.
+
+Writes are atomic. A package never overwrites a user's files or the output of another command.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +53,7 @@ class Difference:
 
 
 def read_tree(folder: Path) -> Files:
-    """Read all files of a folder, without Python's caches and the line ends that git and tools write on Windows."""
+    """Read all files below a folder, except those in `__pycache__`. CRLF line endings become LF."""
     return {name: read_source(folder / name) for name in _names_in(folder) if (folder / name).is_file()}
 
 
@@ -60,7 +63,7 @@ def _names_in(folder: Path) -> list[str]:
 
 
 def read_source(path: Path) -> bytes:
-    """Read a file with the line ends of Unix."""
+    """Read a file, and convert CRLF line endings to LF."""
     return path.read_bytes().replace(b"\r\n", b"\n")
 
 
@@ -75,9 +78,10 @@ def compare(folder: Path, files: Mapping[str, bytes]) -> Difference:
 
 
 def outdated(folder: Path, files: Mapping[str, bytes], api: tuple[str, ...]) -> list[str]:
-    """Return a line for each difference in the files that describe the server's API. Their paths start with `api`.
+    """Return a line for each file in `folder` that is missing, extra, or has other code than in `files`.
 
-    The other files, comments and docstrings depend on the version of this program.
+    Only paths that start with a prefix in `api` count. Other files, comments and docstrings depend on the generator's
+    version. If only those differ, a note is written to stderr.
     """
     found = read_tree(folder)
     of_others = {name: content for name, content in found.items() if _is_of_another_command(content, files)}
@@ -94,7 +98,10 @@ def outdated(folder: Path, files: Mapping[str, bytes], api: tuple[str, ...]) -> 
 
 
 def _code(source: bytes) -> str:
-    """Return the code of a module without comments, docstrings, and the underscores in names of methods."""
+    """Return an AST dump for comparing two modules, or "" if the source code is invalid.
+
+    It ignores comments, docstrings, and underscores in the names of functions and imported modules.
+    """
     try:
         tree = ast.parse(source)
     except (SyntaxError, ValueError):
@@ -166,9 +173,10 @@ def check_package_name(folder: Path) -> None:
 
 
 def _files_to_keep(folder: Path, files: Mapping[str, bytes]) -> Files:
-    """Return the files of other commands, and those of inner packages, which have a `py.typed` of their own.
+    """Return the files in `folder` that must be kept when it is replaced by `files`.
 
-    Raises an error if one of them is in the way, or if a file was not generated.
+    These are the output of other commands, and nested packages that have their own `py.typed`. Raises an error if
+    `files` would overwrite one of them, or if the folder has a file that was not generated.
     """
     nearest = next(path for path in (folder, *folder.parents) if path.exists())
     if not nearest.is_dir():
@@ -221,7 +229,7 @@ def format_files(files: Files) -> Files:
 
 
 def format_folder(folder: Path) -> None:
-    """Sort and remove imports and format the code, independent of any configuration around it."""
+    """Run ruff on a folder to sort imports, remove unused ones and format the code. Ignores configuration files."""
     ruff = _ruff()
     for command in (
         ["check", "--fix-only", "--select", "I,F401,TC005", "--config", 'lint.isort.known-first-party=["weaviate"]'],
@@ -249,7 +257,7 @@ def _ruff() -> str:
 
 
 def constant(name: str, type_: str, value: str, meaning: str) -> str:
-    """Return the definition of a constant with its description."""
+    """Return the source code of a `Final` constant, with `meaning` as its docstring."""
     return f'{name}: Final[{type_}] = {value}\n"""{meaning}"""\n'
 
 

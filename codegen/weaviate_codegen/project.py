@@ -30,7 +30,10 @@ def find_project() -> Path:
 def read_project(
     file: Path, commands: Mapping[str, Callable[[argparse.ArgumentParser], None]], *, check: bool
 ) -> list[argparse.Namespace]:
-    """Return the arguments of each command that has a table, in the order of `commands`, which add their options."""
+    """Read pyproject.toml, and return the parsed arguments of each command that has a table there.
+
+    `commands` maps each command to the function that adds its options to a parser. The result has the same order.
+    """
     try:
         tables = _tables(tomllib.loads(file.read_text("utf-8-sig")))
         _refuse_unknown(tables, commands, _TOOL)
@@ -66,7 +69,7 @@ def _refuse_unknown(table: Mapping[str, Any], known: Collection[str], name: str)
 
 
 class _TableParser(argparse.ArgumentParser):
-    """Reads a table as the options of its command."""
+    """Parses a table of pyproject.toml as if its keys were the command-line options of its command."""
 
     def __init__(self, command: str, add_options: Callable[[argparse.ArgumentParser], None]) -> None:
         super().__init__(add_help=False)
@@ -83,7 +86,7 @@ class _TableParser(argparse.ArgumentParser):
         return self.parse_args([*words, "--check"] if check else words)
 
     def _words(self, key: str, value: object, option: argparse.Action) -> list[str]:
-        """Return a key as arguments of the command line. Errors leave out the value, which may be a secret."""
+        """Convert a key and its value to command-line arguments. Errors omit the value, which may be a secret."""
         if option.nargs == 0:
             if not isinstance(value, bool):
                 self.error(f"{key} must be true or false")

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 TOTAL_SECONDS = 60.0
 MAX_BYTES = 64 * 2**20
 MAX_REASON = 300
-"""The number of characters that are shown of an error message from the server."""
+"""The maximum number of characters to show of a server's error message."""
 
 _FILE_HINT = (
     ". For a file of local mode, run `weaviate schema show --url FILE --json > schema.json`, "
@@ -73,7 +73,10 @@ def is_url(source: str) -> bool:
 
 
 def endpoint(url: str, path: str) -> str:
-    """Return the URL of a path such as "/v1/meta" on a server. The URL of a JSON document is returned unchanged."""
+    """Return the URL of a path such as "/v1/meta" on a server. A URL that ends with ".json" is returned unchanged.
+
+    Raises an error if the URL is invalid, or has credentials, a query or a fragment.
+    """
     if "@" in url:
         raise CodegenError("the URL must not contain credentials: give them with --api-key-env or --header")
     try:
@@ -154,7 +157,10 @@ def _request(method: str, url: str, access: Access, body: bytes | None = None) -
 
 
 def _needs_no_proxy(url: str) -> bool:
-    """Return True if NO_PROXY has a network with the server's address. httpx2 knows only names and single addresses."""
+    """Return True if the URL's host is an IP address in a network that NO_PROXY lists, such as 10.0.0.0/8.
+
+    httpx2 only matches host names and single addresses.
+    """
     networks: list[ipaddress.IPv4Network | ipaddress.IPv6Network] = []
     for entry in getproxies().get("no", "").split(","):
         with suppress(ValueError):

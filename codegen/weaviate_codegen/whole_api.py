@@ -30,10 +30,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class WholeApi:
-    """The descriptions of a server, and `notes` for the user on where they come from.
+    """The descriptions of all APIs of one server. `notes` tell the user where each one comes from.
 
-    `served` is the OpenAPI document as the server has it. `known` are the installed query types, `lost` the paths in
-    them that the message definitions lack. The last of `messages` is the server's.
+    `rest` is the normalized OpenAPI document, and `served` the server's original. `queries` has the server's query
+    types, and `known` the installed ones. `lost` has the query paths whose fields the `--proto` definitions lack.
+    `messages` is sorted oldest first, and its last item applies to the server.
     """
 
     version: str
@@ -47,7 +48,10 @@ class WholeApi:
 
 
 def describe(url: str, access: Access, proto: Path | None) -> WholeApi:
-    """Ask a server for its descriptions. It has none of its messages: they come from `proto`, or are the installed."""
+    """Fetch the descriptions of a server's REST API and query types, and add its message definitions.
+
+    Servers do not publish their messages. They are read from `proto`, or from the installed snapshots if it is None.
+    """
     normalized, served = openapi.load_both(endpoint(url, openapi.SWAGGER), access, strict=False)
     version = ".".join([*re.findall(r"\d+", normalized["info"]["version"].partition("-")[0]), "0"][:3])
     folder = shipped_folder()
@@ -75,7 +79,11 @@ For newer search fields, add --proto with one of these:
 
 
 def _query_types(url: str, access: Access, known: Sequence[Document]) -> tuple[Document, str]:
-    """Return the query types, also those that the server's classes and modules don't use today, and their origin."""
+    """Return a server's query types, and a note for the user on where they come from.
+
+    The `known` documents add the types that the server's current classes and modules don't use. They also replace the
+    introspection if the server has none.
+    """
     try:
         found = document.fetch(url, access)
     except document.NoIntrospectionError as error:
@@ -87,10 +95,10 @@ def _query_types(url: str, access: Access, known: Sequence[Document]) -> tuple[D
 
 
 def _given_messages(proto: Path, version: str, installed: Description) -> Description:
-    """Return the definitions of `--proto`, with those installed fields that the client must still know.
+    """Return the message definitions of `--proto`, plus the installed fields that the client still needs.
 
-    A server's source says what requests may have. The official client may be older than the server, so it only adds.
-    Replies keep their fields, which then read as empty.
+    The server's source code decides which request fields exist. Reply fields that it has removed are kept, and read as
+    empty. The official client may be older than the server, so its definitions only add to the installed ones.
     """
     # Patch releases share a package: neither the client nor `--check` tells them apart.
     first = max(f"{version.rpartition('.')[0]}.0", installed.version, key=version_numbers)
@@ -134,7 +142,11 @@ def _notes_on(proto: Path, given: Description, installed: Description, version: 
 
 
 def generate(api: WholeApi, like: Path | None = None) -> Files:
-    """Return the files of the package. `like` is a package to compare with: snapshots that it lacks are left out."""
+    """Return the files of the package.
+
+    For `--check`, `like` is the folder of the existing package. Only the GraphQL snapshots that it was generated with
+    are used, so that newer ones do not count as a difference.
+    """
     known = api.known if like is None else package.known_to(like / "graphql", api.known)
     parts = {
         "rest": rest.generate(api.rest, api.served, shares_unset=True, documents_fields=True),

@@ -15,7 +15,7 @@ _DECLARATION = re.compile(r"( *\w+: (?:[\w.]*TypeAlias = )?)([^=]*[^=,])")
 
 
 def wrap(line: str) -> str:
-    """Return a statement in lines that fit. A dict gets a line for each key, and other items share their lines."""
+    """Wrap a statement of a stub to `WIDTH` columns. A dict gets a line for each key, and other items share lines."""
     if len(line) > WIDTH and (declared := _DECLARATION.fullmatch(line)) and len(_split(declared[2], " | ")) > 1:
         line = f"{declared[1]}({declared[2]})"
     return "\n".join(_lines(line))
@@ -34,7 +34,11 @@ def _lines(line: str) -> Iterator[str]:
 
 
 def _items(text: str, indent: str, *, share_lines: bool) -> Iterator[str]:
-    """Yield the lines of what stands between two brackets."""
+    """Yield the wrapped lines for `text`, the content of a pair of brackets.
+
+    The text is split at commas, or else between the members of a union. With `share_lines`, a line holds as many items
+    as fit.
+    """
     *others, last = _split(text, ", ")
     if others or not share_lines:
         items = [f"{item}," for item in (*others, last)]
@@ -61,7 +65,7 @@ def _item(line: str, indent: str) -> Iterator[str]:
 
 
 def _split(text: str, separator: str) -> list[str]:
-    """Split a text at the separators that are in no brackets and in no string."""
+    """Split text at each `separator` that is outside of brackets and strings."""
     parts: list[str] = []
     start = 0
     for depth, token in _tokens(text):
