@@ -154,6 +154,9 @@ def test_a_page_of_is_null_is_full_although_an_old_object_got_a_text_without_wor
     query = client.query.get(name, ["n"]).with_where(last_ones).with_sort({"path": ["n"]}).with_limit(3)
 
     assert numbers(query) == [1189, 1191, 1192]
+    assert numbers(query.with_offset(1)) == [1191, 1192, 1193]
+    assert numbers(query.with_offset(3)) == [1193, 1194, 1195]
+    assert numbers(query.with_offset(8)) == [1198, 1199]
 
 
 @pytest.mark.since("1.39")

@@ -23,11 +23,11 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
-from weaviate._query.query_nodes import calls_models
+from weaviate._query.query_nodes import calls_models, with_selections
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Generator, Sequence
 
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
     from weaviate._query.look_ups import LookUps
@@ -74,8 +74,9 @@ class NullFilter(Workaround):
         rewritten = rewritten.selecting(property_of(clause) or "" for clause in checked)
         rows = yield from rows_of(rewritten)
         matching = _matching(rows, rewritten, checked)
-        # With an offset, the page stays short. Another filter would shift it against the other pages.
-        if len(matching) == len(rows) or not request.is_repeatable or "offset" in request.arguments:
+        if not (rows and request.is_repeatable):
+            return matching
+        if len(matching) == len(rows) and not (yield from _is_shifted(rewritten, checked)):
             return matching
         exact = yield from self._rewrite(request, [])
         exact = replace(exact, hidden=rewritten.hidden)
@@ -113,6 +114,19 @@ def _checkable(request: ClassRequest) -> list[JsonObject]:
         return []
     required = [*required_filters(request.where)]
     return [clause for clause, _ in null_conditions(request) if any(clause is each for each in required)]
+
+
+def _is_shifted(page: ClassRequest, checked: Sequence[JsonObject]) -> Generator[ClassRequest, Rows, bool]:
+    """Return True if an object before a page fails a condition in `checked`, so that the page starts too early.
+
+    The server reads these objects for the page too, so the check costs about as much as the page.
+    """
+    if not page.offset:
+        return False
+    before = replace(page, given=with_selections(page.given, []), hidden=()).changed(offset=0, limit=page.offset)
+    before = before.selecting(property_of(clause) or "" for clause in checked)
+    rows = yield before
+    return len(_matching(rows, before, checked)) < len(rows)
 
 
 def _matching(rows: Rows, request: ClassRequest, checked: Sequence[JsonObject]) -> Rows:
