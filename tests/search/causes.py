@@ -114,7 +114,10 @@ class Circumstances:
         return order == "desc" and DATA_TYPES.get(name) in NUMERIC
 
     def is_sorted_walk_of_shards(self) -> bool:
-        return isinstance(self.call, OffsetWalk) and bool(self.call.sort) and self.has_shards()
+        """Return True for sorted pages with an offset. Pages by key have one if their range includes its bound."""
+        call = self.call
+        has_offset = isinstance(call, OffsetWalk) or (isinstance(call, KeyWalk) and "Equal" in call.where["operator"])
+        return has_offset and bool(call.sort) and self.has_shards()
 
     def writes_without_definition(self) -> bool:
         return self.call.writes and self.hides_definitions
@@ -148,10 +151,20 @@ class KnownFault:
     reason: str
     applies: Callable[[Circumstances, Abilities], bool]
     outcomes: tuple[str, ...] = ("wrong, as plain is",)
-    symptom: str = ""
-    """A regular expression for a part of the finding's text."""
+    symptom: str | Callable[[str], bool] = ""
+    """A regular expression for a part of the finding's text, or a check of that text."""
     is_noted_locally: bool = True
     """True if local mode must warn where it is right and the server is not."""
+
+    def is_shown_by(self, text: str) -> bool:
+        return self.symptom(text) if callable(self.symptom) else bool(re.search(self.symptom, text))
+
+
+def warns_of_count_below_plain(text: str) -> bool:
+    """Return True for a count with a warning that is too high, but not higher than that of the plain request."""
+    figures = r"has other figures: \[(\d+)\], not \[(\d+)\]"
+    found = re.match(f"the call {figures}, with a warning; the plain request {figures}", text)
+    return found is not None and int(found[2]) < int(found[1]) <= int(found[3])
 
 
 KNOWN_FAULTS = [
@@ -235,6 +248,13 @@ KNOWN_FAULTS = [
         outcomes=("worse than plain",),
     ),
     KnownFault(
+        "old versions with uuids in upper case, in a count",
+        "COUNT_BY_UUIDS: the workaround narrows the filter, which removes only some old versions. The client warns",
+        lambda given, server: not server.since("1.37") and given.negates_with_old_spellings(),
+        outcomes=("wrong in another way than plain",),
+        symptom=warns_of_count_below_plain,
+    ),
+    KnownFault(
         "a geo filter after a shard was loaded again",
         "GEO_AFTER_LOAD: the index loses objects",
         lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.has_area(),
@@ -305,7 +325,7 @@ KNOWN_FAULTS = [
 
 def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str) -> KnownFault | None:
     for fault in KNOWN_FAULTS:
-        if outcome in fault.outcomes and re.search(fault.symptom, text) and fault.applies(given, server):
+        if outcome in fault.outcomes and fault.is_shown_by(text) and fault.applies(given, server):
             return fault
     return None
 

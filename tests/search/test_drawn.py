@@ -9,6 +9,7 @@ from weaviate_rest import definitions, settings
 
 from tests.search import program_parts
 from tests.search.calls import Iterate, Page
+from tests.search.causes import warns_of_count_below_plain
 from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, Abilities, draw_class
 from tests.search.findings import Exploration
 from tests.search.histories import CREATE, Case, Step
@@ -86,6 +87,17 @@ def test_a_known_fault_of_the_server_excuses_no_other_wrong_object(warns, monkey
     monkeypatch.setattr(program_parts, "built", without_first_row)
 
     assert outcome_of(call, only_range_index) == OTHERWISE_WRONG
+
+
+@pytest.mark.parametrize(
+    ("count", "warning", "is_excused"),
+    [(51, ", with a warning", True), (51, "", False), (76, ", with a warning", False), (29, ", with a warning", False)],
+)
+def test_a_count_of_old_versions_is_excused_only_with_a_warning_and_below_the_plain_one(count, warning, is_excused):
+    plain = "the plain request has other figures: [75], not [30]"
+    text = f"the call has other figures: [{count}], not [30]{warning}; {plain}"
+
+    assert warns_of_count_below_plain(text) == is_excused
 
 
 def described_settings(description, prefix=""):
