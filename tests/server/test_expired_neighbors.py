@@ -1,4 +1,4 @@
-"""A search for all objects within a distance, in a class that hides its expired objects."""
+"""A search for all objects within a distance, and a sort, in a class that hides its expired objects."""
 
 from contextlib import nullcontext
 from math import hypot
@@ -20,7 +20,7 @@ def create(client, rows, expired, **settings):
     """Create a class with these rows. `expired` has the numbers of those that have expired."""
     name = f"Expiring{uuid4().hex}"
     expiry = {"enabled": True, "deleteOn": "until", "defaultTtl": 0, "filterExpiredObjects": True}
-    properties = [prop("n", "int"), prop("until", "date"), prop("title", "text")]
+    properties = [prop("n", "int"), prop("until", "date"), prop("title", "text"), prop("price", "int")]
     client.schema.create_class({"class": name, "properties": properties, "objectTtlConfig": expiry, **settings})
     dated = [row | {"n": n, "until": f"{2000 if n in expired else 2200}-01-01T00:00:00Z"} for n, row in enumerate(rows)]
     client.batch.import_objects(dated, name)
@@ -99,3 +99,22 @@ def test_a_search_by_text_is_embedded_once_and_warns_if_it_may_have_ended_early(
 
         assert calls == ["embed"]
         assert len(numbers(client, query.with_limit(1000))) == 135
+
+        query = client.query.get(create(client, rows[:60], (), **settings), ["n", "until"])
+        with without_definitions():  # nothing has expired, so a warning would be wrong
+            assert len(numbers(client, query.with_near_text({"concepts": ["sea"], "distance": 1.9}))) == 60
+
+
+@APIS
+@pytest.mark.parametrize("reading", [nullcontext, without_definitions], ids=["with the class", "without it"])
+def test_a_descending_sort_does_not_take_expired_objects_for_the_end_of_its_values(server, api, reading):
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, [{"price": 100 - n} for n in range(90)] + [{}] * 5, {*range(20)})
+        every = {"path": ["n"], "operator": "GreaterThanEqual", "valueInt": 0}
+        query = client.query.get(name, ["n", "until"]).with_where({"operator": "And", "operands": [every, every]})
+
+        with reading():
+            found = numbers(client, query.with_sort({"path": ["price"], "order": "desc"}))
+
+        assert found[:70] == [*range(20, 90)]
+        assert sorted(found[70:]) == [*range(90, 95)]

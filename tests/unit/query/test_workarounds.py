@@ -178,6 +178,15 @@ def test_other_workarounds_do_without_the_class(server, name):
     assert QUERIES[name](server.client().query).do() == expected
 
 
+@pytest.mark.parametrize("answers", [{}, {"/schema/": answer(403)}], ids=["full key", "data-only key"])
+def test_an_ordinary_search_within_a_distance_is_one_request(server, answers):
+    server.answers = answers
+    query = server.client().query.get("Offer", ["n"]).with_near_vector([1, 0], distance=0.5)
+
+    assert len(query.do()["data"]["Get"]["Offer"]) == 3
+    assert server.bodies() == [{"query": query.build()}]
+
+
 def test_a_query_that_fails_itself_has_its_own_errors_and_no_warning(server):
     query = QUERIES["ascending"](server.client().query).with_tenant("anna")
     plain = QUERIES["ascending"](server.client(repairs=False).query).with_tenant("anna")

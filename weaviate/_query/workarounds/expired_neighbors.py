@@ -11,6 +11,7 @@ from weaviate._core.definitions import expiry_filter, section
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import METADATA, by_uuids, condition, narrowed, operators_in
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.query_nodes import calls_models
 from weaviate.gql.document import fields_of
 from weaviate.search.thresholds import (
     FIRST_STEP,
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _THRESHOLDS = frozenset({"certainty", "distance"})
+_SHORTENING = frozenset({"autocut", "group", "groupBy"})
 
 
 class ExpiredNeighbors(Workaround):
@@ -38,8 +40,9 @@ class ExpiredNeighbors(Workaround):
     Remedy: list the nearest objects until one is beyond the distance. If that takes more than one step, restrict the
     search to the listed objects, which have not expired. A search by text or media only gets a warning, because each
     list would cost an embedding.
-    Cost: a cached lookup of the class definition. If the class hides expired objects, or if its definition can't be
-    read, at least one more search.
+    Cost: none for 1 to 49 results, because more than half of the nearest objects have rarely expired unless all have.
+    Otherwise a cached lookup of the class definition. If the class hides expired objects, at least one more search.
+    Without the definition, that search is only sent for an answer that is empty or more than half of a limit.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
     """
 
@@ -54,17 +57,30 @@ class ExpiredNeighbors(Workaround):
         return asks_for_all(request.arguments) and (apis.is_local_mode or not apis.may_be_mock)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        definition = yield from self.server.definition_if_known()
-        if definition and not expiry_filter(definition):
-            return (yield from rows_of(request))
-        if needs_embedding(request.arguments):
-            rows = yield from rows_of(request)
-            yield from self._warn_if_cut_off(request, request.offset + len(rows), definition)
+        is_embedded = needs_embedding(request.arguments)
+        # A model must not run twice, and groups or an autocut hide how many objects were found.
+        if not is_embedded and (calls_models(request.given) or not _SHORTENING.isdisjoint(request.arguments)):
+            definition = yield from self.server.definition_if_known()
+            return (yield from rows_of((yield from self._restricted(request, definition))))
+        rows = yield from rows_of(request)
+        found = request.offset + len(rows)
+        if rows and 2 * found < FIRST_STEP:
             return rows
+        definition = yield from self.server.definition_if_known()
+        if is_embedded:
+            yield from self._warn_if_cut_off(request, found, definition)
+            return rows
+        if rows and not definition and not any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS):
+            return rows
+        restricted = yield from self._restricted(request, definition)
+        return rows if restricted is request else (yield from rows_of(restricted))
+
+    def _restricted(self, request: ClassRequest, definition: JsonObject) -> StageFlow[ClassRequest]:
+        """Restrict a search to the objects that have not expired. Return the request itself if it doesn't need that."""
+        if definition and not expiry_filter(definition):
+            return request
         living = yield from self._living_neighbors(request, definition)
-        if living is not None:
-            request = request.changed(where=narrowed(request.where, by_uuids(living)))
-        return (yield from rows_of(request))
+        return request if living is None else request.changed(where=narrowed(request.where, by_uuids(living)))
 
     def _living_neighbors(self, request: ClassRequest, definition: JsonObject) -> StageFlow[list[str] | None]:
         """Return the uuids of the objects within the distance, or None if no expired object can cut the search off."""
@@ -99,13 +115,14 @@ class ExpiredNeighbors(Workaround):
 
     def _warn_if_cut_off(self, request: ClassRequest, found: int, definition: JsonObject) -> StageFlow[None]:
         """Warn if there are enough expired objects to fill up the `found` results to a limit that the search had."""
+        if not expiry_filter(definition):
+            return
         limits = [FIRST_STEP_WITH_EMBEDDING, MOST_RESULTS]
         if not self.server.connection.apis.has_search_messages:
             limits.append(FIRST_STEP)
         expired = found  # without a count, assume that at most half of the objects have expired
-        if definition:
-            with suppress(LookUpError):
-                expired = yield from self.server.count(_expired_objects(definition))
+        with suppress(LookUpError):
+            expired = yield from self.server.count(_expired_objects(definition))
         if any(found < limit <= found + expired for limit in limits):
             server_faults.EXPIRED_NEIGHBORS.warn(request.class_name)
 
