@@ -305,6 +305,13 @@ KNOWN_FAULTS = [
         symptom="the call repeats objects.*, with a warning; the plain request",
     ),
     KnownFault(
+        "groups with an offset",
+        "the offset skips results before they are grouped, and a repaired filter has other ones. The client warns",
+        lambda given, _: isinstance(given.call, Groups) and given.call.offset > 0,
+        outcomes=("wrong in another way than plain",),
+        symptom="^the call lacks objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
         "a geo count with expired objects",
         "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
         lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),

@@ -332,13 +332,13 @@ class Run:
         # A workaround may put some of these objects right. A page or a count does not show which.
         remaining = stage.answer(replace(listing, way="built")).wrong_objects if disputed else disputed
         choices = [disputed, disputed & ours.wrong_objects, disputed & remaining]
-        if isinstance(call, Count) and call.where and contents.expired:
+        if call.where and contents.expired:
             choices.append(disputed | self._misjudged_expired(call.where))
         is_same = bool(plain and plain.result == ours.result) or _is_explained(call, ours, choices, contents, contents)
         return _outcome(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
 
     def _misjudged_expired(self, where: Row) -> set[str]:
-        """Return the expired objects that the server's filter gets wrong. Counts and dry runs include them."""
+        """Return the expired objects that the server's filter gets wrong. They count, and take places on pages."""
         stage = self._stage
         contents = stage.contents()
         listed = stage.answer(PlainDryRun(where=where), stage.other)
