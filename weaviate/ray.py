@@ -46,7 +46,7 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition
     from weaviate.client import Client
     from weaviate.data.arrow_columns import ArrowTable
-    from weaviate.data.crud_data import ExportOptions
+    from weaviate.data.call_options import ExportOptions
     from weaviate.files.import_report import UuidCounter
     from weaviate.files.sources import FileOptions
     from weaviate.gql.argument_checker import Where

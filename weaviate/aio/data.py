@@ -13,7 +13,7 @@ from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import object_origin, objects
-from weaviate.data.crud_data import (
+from weaviate.data.call_options import (
     ExactBatches,
     ExactExportOptions,
     ExactPageOptions,

@@ -3,13 +3,26 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, Required, TypedDict, cast, overload
+from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
+from weaviate.data.call_options import (  # noqa: TC001 - the stubs of 0.4.0 import ExportOptions and PageOptions from here
+    ExactBatches,
+    ExactExportOptions,
+    ExactPageOptions,
+    ExactPages,
+    ExportOptions,
+    FilteredBatches,
+    FilteredPages,
+    ListOptions,
+    PageOptions,
+    ReadOptions,
+    WriteOptions,
+)
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
@@ -29,102 +42,6 @@ if TYPE_CHECKING:
     from weaviate.data.object_reader import Cursor
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
-
-
-class WriteOptions(TypedDict, total=False):
-    """The arguments of `create`, `update` and `replace` for an object of a typed class."""
-
-    uuid: UUID | None
-    vector: VectorInput | None
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
-
-
-class ReadOptions(TypedDict, total=False):
-    """The arguments of `get_by_id` for a typed class."""
-
-    node_name: str | None
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
-
-
-class ListOptions(ReadOptions, total=False):
-    """The arguments of `get` for a typed class."""
-
-    limit: int | None
-    after: UUID | None
-    offset: int | None
-    sort: AnyDict | None
-
-
-class _Filter(TypedDict, total=False):
-    where: Where | AnyDict | Condition[Any] | None
-    exact: bool
-
-
-class _ExactFilter(TypedDict, total=False):
-    """The filter arguments with `exact=True`.
-
-    With `exact=True`, `==` compares texts as whole values. So this type accepts `==` on any text property, even in a
-    module that was generated with `--strict`.
-    """
-
-    where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None
-    exact: Required[Literal[True]]
-
-
-class _Properties(TypedDict, total=False):
-    properties: Sequence[str | Selectable[Any]] | None
-
-
-class _Pages(TypedDict, total=False):
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
-    include: Sequence[str] | None
-    batch_size: int | Literal["auto"]
-    after: UUID | None
-
-
-class FilteredPages(_Pages, _Filter, total=False):
-    """The arguments of `iterate` beside `properties`."""
-
-
-class ExactPages(_Pages, _ExactFilter, total=False):
-    """The arguments of `iterate` with `exact=True`, beside `properties`."""
-
-
-class PageOptions(FilteredPages, _Properties, total=False):
-    """The arguments of `iterate`."""
-
-
-class ExactPageOptions(ExactPages, _Properties, total=False):
-    """The arguments of `iterate` with `exact=True`."""
-
-
-class _Batches(TypedDict, total=False):
-    vectors: bool | Sequence[str]
-    tenant: str | None
-    parallel: int
-    batch_size: int
-    consistency_level: ConsistencyLevel | str | None
-    resume: str | None
-    progress: bool | None
-
-
-class FilteredBatches(_Batches, _Filter, total=False):
-    """The arguments of `export` beside `properties`."""
-
-
-class ExactBatches(_Batches, _ExactFilter, total=False):
-    """The arguments of `export` with `exact=True`, beside `properties`."""
-
-
-class ExportOptions(FilteredBatches, _Properties, total=False):
-    """The arguments of `export`."""
-
-
-class ExactExportOptions(ExactBatches, _Properties, total=False):
-    """The arguments of `export` with `exact=True`."""
 
 
 class DataObject:
