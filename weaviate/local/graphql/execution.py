@@ -44,7 +44,7 @@ from weaviate.local.search.near import (
     near_argument,
     vector_search,
 )
-from weaviate.local.search.object_search import ObjectSearch
+from weaviate.local.search.object_search import ObjectSearch, ReturnedNames
 from weaviate.local.search.result_rows import Row
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list, is_object
@@ -229,18 +229,15 @@ def get_results(
     if "featureProjection" in additional:
         raise Refusal(lacking("featureProjection"))
 
+    selected = list(_selected_below(info, info.field_nodes))
+    returned = ReturnedNames(selected_names(info, info.field_nodes), {node.name.value for node in selected})
+
     def check_references(rows: Sequence[Row]) -> None:
         if arguments.get("tenant"):
-            _check_tenant(info, rows, list(_selected_below(info, info.field_nodes)))
-
-    def is_returned(name: str) -> bool:
-        return any(node.name.value == name for node in _selected_below(info, info.field_nodes))
-
-    def is_in_row(name: str) -> bool:
-        return any(node.name.value == name for node in fields(info, selections(info.field_nodes)))
+            _check_tenant(info, rows, selected)
 
     search = ObjectSearch(server, collection, arguments, set(additional), check_references)
-    results = search.results(is_returned, is_in_row)
+    results = search.results(returned)
     if "rerank" in additional:
         results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
     if "generate" in additional:

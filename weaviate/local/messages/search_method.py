@@ -14,7 +14,7 @@ from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
 from weaviate.local.search.generation import PLACEHOLDER, generate, rerank
 from weaviate.local.search.grouping import RowGroup, group_by_property, group_by_words
 from weaviate.local.search.near import Near, diversify, has_certainty
-from weaviate.local.search.object_search import ObjectSearch
+from weaviate.local.search.object_search import ObjectSearch, ReturnedNames
 from weaviate.local.search.result_rows import Row
 from weaviate.local.search.sorting import check_page
 
@@ -95,7 +95,8 @@ class SearchCall:
         selected = {"id" if name == "uuid" else name for name, wanted in self.metadata.items() if wanted}
         arguments = {**self.arguments, **page, "sort": sort, "groupBy": group_by}
         search = ObjectSearch(self.server, self.collection, arguments, selected)
-        results = search.results(lambda name: name in self.returned_fields({}).values)
+        names = self.returned_fields({}).values.keys()
+        results = search.results(ReturnedNames(in_row=names, anywhere=names))
         self.too_far = search.too_far
         return results
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from functools import partial
 from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
@@ -26,6 +27,7 @@ from weaviate.local.storage.partition import sort
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Set as AbstractSet
 
     from weaviate.local.search.near import Near
     from weaviate.local.server_settings import ServerState
@@ -34,6 +36,15 @@ if TYPE_CHECKING:
 
 Found = list[tuple[int, float]]
 """Documents with distances or scores."""
+
+
+@dataclass(frozen=True, slots=True)
+class ReturnedNames:
+    """The names of the fields that a query returns. Some bugs of the server depend on them."""
+
+    in_row: AbstractSet[str]
+    anywhere: AbstractSet[str]
+    """The names in the row, and those in the hits of its group."""
 
 
 class ObjectSearch:
@@ -78,34 +89,30 @@ class ObjectSearch:
         self.too_far: list[Row] = []
         """The results of a vector search that its threshold has removed from the page."""
 
-    def results(
-        self, is_returned: Callable[[str], bool], is_in_row: Callable[[str], bool] | None = None
-    ) -> Sequence[Row | grouping.RowGroup]:
+    def results(self, returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
         """Run the query, and return its results.
 
-        With `filterExpiredObjects`, expired objects are removed after pagination, as on the server. `is_returned`
-        returns True for the name of a property that the query returns. `is_in_row` does so only if the query returns it
-        outside the hits of a group. By default, the two are the same.
+        With `filterExpiredObjects`, expired objects are removed after pagination, as on the server.
         """
-        results, settings = self.all_results(is_in_row or is_returned), self.collection.time_to_live
+        results, settings = self.all_results(returned), self.collection.time_to_live
         if not settings.get("filterExpiredObjects"):
             return results
         now = self.server.store.now()
         kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
         name = settings["deleteOn"]
         is_search = self.near is not None or any(map(self.arguments.get, ("where", "bm25", "hybrid")))
-        if len(kept) < len(results) and is_search and name in self.collection.properties and not is_returned(name):
+        if len(kept) < len(results) and is_search and name in self.collection.properties.keys() - returned.anywhere:
             self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
 
-    def all_results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
+    def all_results(self, returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
         """Run the search that the arguments ask for."""
         if self.near is not None:
             return self.near_results(self.near)
         if self.arguments.get("bm25") is not None:
             return self.keyword_results(self.arguments["bm25"])
         if self.arguments.get("hybrid") is not None:
-            return self.hybrid_results(self.arguments["hybrid"], is_returned)
+            return self.hybrid_results(self.arguments["hybrid"], returned)
         rows = self.listing()
         self.check_references(rows)
         return self.merged(rows)
@@ -207,9 +214,7 @@ class ObjectSearch:
             ]
         )
 
-    def hybrid_results(
-        self, argument: Mapping[str, Any], is_returned: Callable[[str], bool]
-    ) -> Sequence[Row | grouping.RowGroup]:
+    def hybrid_results(self, argument: Mapping[str, Any], returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
         """Run a hybrid search.
 
         As on the server, objects that lack the keywords are grouped only if the row returns the grouping property.
@@ -258,7 +263,7 @@ class ObjectSearch:
         ]
         if self.arguments.get("groupBy") is None:
             return rows
-        groups_all = all(map(is_returned, sequence(self.arguments["groupBy"]["path"])))
+        groups_all = all(name in returned.in_row for name in sequence(self.arguments["groupBy"]["path"]))
         return self.grouped([row for row in rows if groups_all or row.stored.document in having])
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
