@@ -9,6 +9,7 @@ from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._server.catalog import Catalog
 from weaviate._server.objects import found_object
+from weaviate.data.refused_reads import read_with_fallback, unless_refused
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
@@ -118,12 +119,7 @@ def read_as(
 
     If `class_name` is a typed class, the result is an instance of that class.
     """
-    try:
-        found = yield from read(include=include)
-    except UnexpectedStatusCodeException as error:
-        from weaviate.data.tenant_list import vectors_after_refusal
-
-        found = yield from vectors_after_refusal(connection, read, include, tenant, error)
+    found = yield from read_with_fallback(connection, read, include, tenant)
     page = yield from page_with_default_vectors([] if found is None else [found], connection)
     return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
@@ -137,7 +133,7 @@ def list_as(
     except UnexpectedStatusCodeException as error:
         if error.status_code != 403 or tenant is None or class_name is None:
             raise
-        from weaviate.data.tenant_list import list_by_query, unless_refused
+        from weaviate.data.tenant_list import list_by_query
 
         page = yield from unless_refused(list_by_query(connection, operation.query), error)
     listed = yield from page_with_default_vectors(

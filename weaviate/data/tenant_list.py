@@ -1,35 +1,33 @@
-"""Fallbacks for listing objects and reading vectors with an API key that has limited permissions.
+"""Fallbacks for listing objects with an API key that may read only some tenants.
 
-Such a key may read only some tenants, or only data and no class definitions. The REST API lists objects only for a key
-that may read all tenants. Queries and single-object reads need permission only for the tenant that they name:
+The REST API lists objects only for a key that may read all tenants. Queries and single-object reads need permission
+only for the tenant that they name:
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
 """
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate._core.definitions import UNNAMED, expiry_filter, omit, properties_by_name, vectors_by_name
-from weaviate._server.catalog import ClassNotLoadedError, visible_class, when_loaded
-from weaviate._server.error_texts import RACES, is_forbidden, lower_limit
+from weaviate._core.definitions import expiry_filter, omit, properties_by_name, vectors_by_name
+from weaviate._server.catalog import visible_class, when_loaded
+from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager, get_object
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import search_objects
+from weaviate.data.refused_reads import read_with_fallback, unless_refused
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
-from weaviate.search.filters import uuid_filter
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
+    from collections.abc import Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.types import JsonObject
-
-T = TypeVar("T")
 
 _REQUESTS_AT_ONCE = 4
 
@@ -130,23 +128,6 @@ def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> F
     return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
 
 
-def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
-    """Run a fallback flow and return its result. If the fallback is also forbidden or unavailable, raise `refusal`.
-
-    `refusal` is the error of the original REST request.
-    """
-    try:
-        return (yield from flow)
-    except UnexpectedStatusCodeException as error:
-        if error.status_code in {403, 404, 405, 422} and not isinstance(error, ClassNotLoadedError):
-            raise refusal from error
-        raise
-    except (RefusedCall, WeaviateGraphQLError) as error:
-        if is_forbidden(str(error)):
-            raise refusal from error
-        raise
-
-
 def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[list[str]]:
     from weaviate._query.look_ups import uuids_of  # other lists need no graphql-core
     from weaviate._query.stages import QueryApi
@@ -171,60 +152,7 @@ def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flo
 def _get_each(
     connection: BaseConnection, name: str, tenant: str | None, uuids: Sequence[str], include: str | None
 ) -> Flow[list[JsonObject]]:
-    flows = [when_loaded(name, _get_one(connection, name, tenant, uuid, include)) for uuid in uuids]
+    reads = [partial(get_object, uuid, name, tenant=tenant) for uuid in uuids]
+    flows = [when_loaded(name, read_with_fallback(connection, read, include, tenant)) for read in reads]
     found = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
     return [omit(item, "tenant") for item in found if item is not None]
-
-
-def _get_one(
-    connection: BaseConnection, name: str, tenant: str | None, uuid: str, include: str | None
-) -> Flow[JsonObject | None]:
-    read = partial(get_object, uuid, name, tenant=tenant)
-    try:
-        return (yield from read(include=include))
-    except UnexpectedStatusCodeException as error:
-        return (yield from vectors_after_refusal(connection, read, include, tenant, error))
-
-
-def vectors_after_refusal(
-    connection: BaseConnection,
-    read: Callable[[], Flow[JsonObject | None]],
-    include: str | None,
-    tenant: str | None,
-    refusal: UnexpectedStatusCodeException,
-) -> Flow[JsonObject | None]:
-    """Read an object again after the REST API denied `include="vector"`, and fetch its vectors over the message API.
-
-    `refusal` is the error of the first read. It is raised if it has another cause, or if the fallback fails too.
-
-    For any `include`, the REST API requires the permission to read the class. A message only requires the permission to
-    read data:
-    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_objects.go#L166-L178
-    """
-    if not (include == "vector" and refusal.status_code == 400 and is_forbidden(str(refusal))):
-        raise refusal
-    for _ in range(RACES):  # another program may write the object between the two requests
-        if (found := (yield from read())) is None:
-            return None
-        with_vectors = yield from unless_refused(_search_vectors(connection, found, tenant), refusal)
-        if with_vectors is None:
-            break
-        if with_vectors["lastUpdateTimeUnix"] == found["lastUpdateTimeUnix"]:
-            return found | {key: with_vectors[key] for key in ("vector", "vectors") if key in with_vectors}
-    raise refusal
-
-
-def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | None) -> Flow[JsonObject | None]:
-    """Fetch `item` over the message API, with all its vectors and no properties.
-
-    Return None if the object is not found, or if the message API is unavailable.
-    """
-    which: messages.SearchRequest = {
-        "collection": item["class"],
-        "tenant": tenant or "",
-        "filters": uuid_filter([item["id"]]),
-        "limit": 1,
-    }
-    all_vectors = ArrowColumns([], [UNNAMED])  # the server returns the named vectors along with the unnamed vector
-    _, found = yield from search_objects(connection.apis, item["class"], all_vectors, which)
-    return unpacked(found)[0] if found else None

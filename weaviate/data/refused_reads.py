@@ -1,0 +1,100 @@
+"""Fallbacks for reads that the REST API refuses to an API key with limited permissions.
+
+A key that may read only data, and no class definitions, gets its vectors here. `tenant_list.py` has the fallback for
+lists.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, TypeVar
+
+from weaviate._core.definitions import UNNAMED
+from weaviate._server.catalog import ClassNotLoadedError
+from weaviate._server.error_texts import RACES, is_forbidden
+from weaviate.connect.message_api import RefusedCall
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+
+def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
+    """Run a fallback flow and return its result. If the fallback is also forbidden or unavailable, raise `refusal`.
+
+    `refusal` is the error of the original REST request.
+    """
+    try:
+        return (yield from flow)
+    except UnexpectedStatusCodeException as error:
+        if error.status_code in {403, 404, 405, 422} and not isinstance(error, ClassNotLoadedError):
+            raise refusal from error
+        raise
+    except (RefusedCall, WeaviateGraphQLError) as error:
+        if is_forbidden(str(error)):
+            raise refusal from error
+        raise
+
+
+def read_with_fallback(
+    connection: BaseConnection, read: Callable[..., Flow[JsonObject | None]], include: str | None, tenant: str | None
+) -> Flow[JsonObject | None]:
+    """Read one object with `read(include=include)`. If the REST API refuses its vectors, fetch them with a message."""
+    try:
+        return (yield from read(include=include))
+    except UnexpectedStatusCodeException as error:
+        return (yield from _vectors_after_refusal(connection, read, include, tenant, error))
+
+
+def _vectors_after_refusal(
+    connection: BaseConnection,
+    read: Callable[[], Flow[JsonObject | None]],
+    include: str | None,
+    tenant: str | None,
+    refusal: UnexpectedStatusCodeException,
+) -> Flow[JsonObject | None]:
+    """Read an object again after the REST API denied `include="vector"`, and fetch its vectors over the message API.
+
+    `refusal` is the error of the first read. It is raised if it has another cause, or if the fallback fails too.
+
+    For any `include`, the REST API requires the permission to read the class. A message only requires the permission to
+    read data:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_objects.go#L166-L178
+    """
+    if not (include == "vector" and refusal.status_code == 400 and is_forbidden(str(refusal))):
+        raise refusal
+    for _ in range(RACES):  # another program may write the object between the two requests
+        if (found := (yield from read())) is None:
+            return None
+        with_vectors = yield from unless_refused(_search_vectors(connection, found, tenant), refusal)
+        if with_vectors is None:
+            break
+        if with_vectors["lastUpdateTimeUnix"] == found["lastUpdateTimeUnix"]:
+            return found | {key: with_vectors[key] for key in ("vector", "vectors") if key in with_vectors}
+    raise refusal
+
+
+def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | None) -> Flow[JsonObject | None]:
+    """Fetch `item` over the message API, with all its vectors and no properties.
+
+    Return None if the object is not found, or if the message API is unavailable.
+    """
+    from weaviate.data.arrow_columns import ArrowColumns, unpacked  # other reads need no messages
+    from weaviate.data.object_messages import search_objects
+    from weaviate.search.filters import uuid_filter
+
+    which: messages.SearchRequest = {
+        "collection": item["class"],
+        "tenant": tenant or "",
+        "filters": uuid_filter([item["id"]]),
+        "limit": 1,
+    }
+    all_vectors = ArrowColumns([], [UNNAMED])  # the server returns the named vectors along with the unnamed vector
+    _, found = yield from search_objects(connection.apis, item["class"], all_vectors, which)
+    return unpacked(found)[0] if found else None
