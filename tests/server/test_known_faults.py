@@ -405,6 +405,26 @@ def test_a_filter_and_properties_in_a_hybrid_aggregate(client, name):
     assert (numbers(filtered), numbers(in_titles)) == ([int(ignores_filter)], [1])
 
 
+@pytest.mark.since("1.30")
+def test_the_groups_of_a_hybrid_search(client, name, check, back_end):
+    def query(*returned, groups=4):
+        search = client.query.get(name, list(returned)).with_hybrid("sea0", vector=[1, 0])
+        return search.with_group_by(["title"], groups, 1).with_additional("group { hits { title } }")
+
+    def titles(answer):
+        return [hit["title"] for row in answer["data"]["Get"][name] for hit in row["_additional"]["group"]["hits"]]
+
+    def as_written(query):
+        return titles(client.rest.graphql.post(body={"query": query.build()}).to_dict())
+
+    right = ["sea0", "sea1", "sea2", "sea3"]
+    if "DISABLE_GRAPHQL" not in back_end.env:
+        check(faults.HYBRID_GROUPS, lambda: as_written(query()), right=right)
+        assert as_written(query("title")) == right
+        assert as_written(query(groups=1)) == ["sea0"]
+    assert titles(query().do()) == titles(client.query.raw(query().build())) == right
+
+
 def test_an_aggregate_grouped_by_a_reference(client, name, check):
     client.schema.property.create(name, prop("cites", name))
     client.data_object.reference.add(uid(1), "cites", uid(2), name, name)

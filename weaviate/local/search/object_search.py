@@ -8,6 +8,7 @@ from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._query.workarounds.search_groups import is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.expiry import has_expired
 from weaviate.local.json_values import objects, sequence
@@ -215,10 +216,7 @@ class ObjectSearch:
         )
 
     def hybrid_results(self, argument: Mapping[str, Any], returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
-        """Run a hybrid search.
-
-        As on the server, objects that lack the keywords are grouped only if the row returns the grouping property.
-        """
+        """Run a hybrid search."""
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
         check_targets(self.collection, argument.get("targetVectors") or argument.get("targets") or ())
@@ -263,8 +261,23 @@ class ObjectSearch:
         ]
         if self.arguments.get("groupBy") is None:
             return rows
-        groups_all = all(name in returned.in_row for name in sequence(self.arguments["groupBy"]["path"]))
-        return self.grouped([row for row in rows if groups_all or row.stored.document in having])
+        groups = self.grouped(rows)
+        self.note_lost_hits(groups, vector_only.keys(), returned)
+        return groups
+
+    def note_lost_hits(
+        self, groups: Sequence[Row | grouping.RowGroup], vector_only: AbstractSet[int], returned: ReturnedNames
+    ) -> None:
+        """Record a warning if the server bug `HYBRID_GROUPS` would change the groups of a hybrid search.
+
+        `vector_only` has the documents that lack the keywords.
+        """
+        hits = (hit for group in groups if isinstance(group, grouping.RowGroup) for hit in group.hits)
+        if any(hit.stored.document in vector_only for hit in hits):
+            (name,) = sequence(self.arguments["groupBy"]["path"])
+            # For other properties, `KEYWORD_GROUPS` is the warning, and returning them does not help.
+            if name not in returned.in_row and is_grouped_by_server(self.collection.properties[name]):
+                self.server.store.faults.append(server_faults.HYBRID_GROUPS.about(name))
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
         """Prepare a keyword search."""
