@@ -84,6 +84,10 @@ class AuthClientCredentials:
     """The client secret of an application for a login at the identity provider.
 
     `scope` is a list of scopes, or a text with spaces between them. Azure needs none.
+
+    The client sends the secret either in the form body or with HTTP Basic authentication. It uses the method that the
+    identity provider's discovery document lists. If the document lists both methods or neither, the client tries the
+    form body first, and then HTTP Basic authentication.
     """
 
     client_secret: str = field(repr=False)

@@ -289,9 +289,18 @@ class AsyncBatch(BatchState[TaskEngine]):
         embedded.
         `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
         `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops a
-        column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
         "_source.embedding".
+
+        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+        costs the same, but only rows that may have another spelling are looked up.
+
+        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+        more request makes the server decide whether the object exists.
         """
         from weaviate.files.jobs.bulk_import import BulkImport, import_objects_async
         from weaviate.files.sources.import_request import ImportRequest, uuid_source
@@ -379,6 +388,11 @@ class AsyncBatch(BatchState[TaskEngine]):
         `dry_run`: change nothing, and return what would happen.
         `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
         `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+        string, so that the server computes a new vector. A second request then removes the property.
         """
         from weaviate.files.jobs.bulk_update import UpdateArguments, update_objects_async
 

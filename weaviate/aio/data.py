@@ -225,6 +225,8 @@ class AsyncDataObject:
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
         yourself are kept. Vectorizers compute their vectors again.
+
+        To keep your vectors, the call first reads the stored vectors and the class definition.
         """
         given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
@@ -334,6 +336,8 @@ class AsyncDataObject:
         Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
         instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
         [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object.
         """
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
@@ -397,9 +401,15 @@ class AsyncDataObject:
     ) -> AsyncIterator[Any]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object.
         """
         from weaviate.data.object_reader import Cursor
 
@@ -478,6 +488,10 @@ class AsyncDataObject:
         `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
         is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
         stale after a restart.
+
+        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+        majority of the replicas is available, each page takes one more request, which checks whether a node has come
+        back. A key with few permissions needs more requests, as in `iterate`.
         """
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader

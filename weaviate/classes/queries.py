@@ -184,6 +184,10 @@ class TypedGetQuery(
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
         depth, the pages can repeat and skip objects.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
+        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
+        as `id` and `score`, needs no request for the objects.
         """
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator, depth=depth)
 
@@ -203,6 +207,10 @@ class TypedGetQuery(
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
         depth, pages beyond the first 100 results are short or overlap.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
+        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
+        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects.
         """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
@@ -475,6 +483,10 @@ class TypedAggregateQuery(
         depth: int | None = None,
     ) -> Self:
         """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
+        server to split the keywords into tokens. That usually takes one request for each tokenization that the searched
+        properties use.
 
         With `depth`, the query aggregates only the objects that you get by paging through the same search.
         """

@@ -100,6 +100,10 @@ class GetQuery(ClassQuery[Answer, VectorName]):
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
         depth, the pages can repeat and skip objects.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
+        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
+        as `id` and `score`, needs no request for the objects.
         """
         return self._set_scored("bm25", searches.bm25_content(query, properties, search_operator, depth))
 
@@ -116,6 +120,10 @@ class GetQuery(ClassQuery[Answer, VectorName]):
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
         depth, pages beyond the first 100 results are short or overlap.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
+        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
+        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects.
 
         `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
         `target` names the vector to search in, or a list of vectors, like `target_vectors`. Weaviate 1.24 does not have

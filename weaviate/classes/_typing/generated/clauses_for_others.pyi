@@ -100,7 +100,11 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, the pages can repeat and skip objects."""
+        depth, the pages can repeat and skip objects.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
+        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
+        as `id` and `score`, needs no request for the objects."""
     def with_hybrid(
         self, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
@@ -113,7 +117,11 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, pages beyond the first 100 results are short or overlap."""
+        depth, pages beyond the first 100 results are short or overlap.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
+        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
+        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects."""
     def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
     def with_ask(self, content: Ask | AnyDict) -> Self:
@@ -238,6 +246,10 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         search_operator: AnyDict | None = None, depth: int | None = None,
     ) -> Self:
         """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
+        server to split the keywords into tokens. That usually takes one request for each tokenization that the searched
+        properties use.
 
         With `depth`, the query aggregates only the objects that you get by paging through the same search."""
     def with_hybrid(

@@ -282,7 +282,11 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, the pages can repeat and skip objects."""
+        depth, the pages can repeat and skip objects.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
+        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
+        as `id` and `score`, needs no request for the objects."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -327,7 +331,11 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, pages beyond the first 100 results are short or overlap."""
+        depth, pages beyond the first 100 results are short or overlap.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
+        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
+        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects."""
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -784,7 +792,11 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         `{"operator": "Or", "minimumOrTokensMatch": 2}` (server 1.31 and later).
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, the pages can repeat and skip objects."""
+        depth, the pages can repeat and skip objects.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
+        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
+        as `id` and `score`, needs no request for the objects."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -821,6 +833,10 @@ class GetClausesByName(GetQuery[JsonObject, str]):
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
         depth, pages beyond the first 100 results are short or overlap.
+
+        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
+        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
+        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects.
 
         `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
         `target` names the vector to search in, or a list of vectors, like `target_vectors`. Weaviate 1.24 does not have
@@ -1237,6 +1253,10 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
     ) -> _Unchecked:
         """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
 
+        `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
+        server to split the keywords into tokens. That usually takes one request for each tokenization that the searched
+        properties use.
+
         With `depth`, the query aggregates only the objects that you get by paging through the same search."""
     @overload
     def with_bm25(
@@ -1534,6 +1554,9 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
 
         The server's `Aggregate` has no bm25 argument, so `do` reads the class definition and sends the keywords as a
         filter. It raises `QueryValueError` or `ServerTooOldError` if no filter matches the same objects as the search.
+
+        To build the filter with Weaviate 1.37 and later, `do` asks the server to split the keywords into tokens. That
+        usually takes one request for each tokenization that the searched properties use.
 
         With `depth`, the query aggregates only the objects that you get by paging through the same search."""
     @overload

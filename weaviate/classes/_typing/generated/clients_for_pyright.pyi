@@ -820,9 +820,18 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         embedded.
         `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
         `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops a
-        column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding"."""
+        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
+
+        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+        costs the same, but only rows that may have another spelling are looked up.
+
+        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+        more request makes the server decide whether the object exists."""
     @overload
     def import_objects(
         self: CheckedBatch[
@@ -905,7 +914,12 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         `upsert`: create the object of a row if it does not exist.
         `dry_run`: change nothing, and return what would happen.
         `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress")."""
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+        string, so that the server computes a new vector. A second request then removes the property."""
     @overload
     def update_objects(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -2321,7 +2335,9 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Replace an object. Properties and vectors that are not given are removed.
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
-        yourself are kept. Vectorizers compute their vectors again."""
+        yourself are kept. Vectorizers compute their vectors again.
+
+        To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     def replace(
         self: CheckedDataObject[
@@ -2858,7 +2874,9 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
 
         Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
         instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`."""
+        [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object."""
     @overload
     def get(
         self: CheckedDataObject[queries.Ready, Any, object], uuid: UUID,
@@ -3338,9 +3356,15 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -3755,6 +3779,10 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
         is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
         stale after a restart.
+
+        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+        majority of the replicas is available, each page takes one more request, which checks whether a node has come
+        back. A key with few permissions needs more requests, as in `iterate`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -5700,9 +5728,18 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         embedded.
         `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
         `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops a
-        column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding"."""
+        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
+
+        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+        costs the same, but only rows that may have another spelling are looked up.
+
+        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+        more request makes the server decide whether the object exists."""
     @overload
     async def import_objects(
         self: AsyncCheckedBatch[
@@ -5786,7 +5823,12 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         `upsert`: create the object of a row if it does not exist.
         `dry_run`: change nothing, and return what would happen.
         `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress")."""
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+        string, so that the server computes a new vector. A second request then removes the property."""
     @overload
     async def update_objects(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -7172,7 +7214,9 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Replace an object. Properties and vectors that are not given are removed.
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
-        yourself are kept. Vectorizers compute their vectors again."""
+        yourself are kept. Vectorizers compute their vectors again.
+
+        To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
@@ -7703,7 +7747,9 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
 
         Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
         instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`."""
+        [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object."""
     @overload
     async def get(
         self: AsyncCheckedDataObject[queries.Ready, Any, object], uuid: UUID,
@@ -8183,9 +8229,15 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
         Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`."""
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object."""
     @overload
     def iterate(
         self: AsyncCheckedDataObject[queries.Ready, Any, object],
@@ -8592,7 +8644,11 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
         `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
         is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
-        stale after a restart."""
+        stale after a restart.
+
+        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+        majority of the replicas is available, each page takes one more request, which checks whether a node has come
+        back. A key with few permissions needs more requests, as in `iterate`."""
     @overload
     def export(
         self: AsyncCheckedDataObject[queries.Ready, Any, object],
