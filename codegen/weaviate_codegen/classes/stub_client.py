@@ -83,7 +83,7 @@ def _entry(item: Class, dicts: Dicts) -> str:
     # In a class that has both kinds, "" is the vector without a name.
     unnamed = [""] if item.settings.get("vectorIndexType") or not item.vectors else []
     bases = [
-        f"entries.Queried[{start}, {named('Selected', 'Row', 'Metrics', 'Checks')}]",
+        f"entries.Queried[{start}, {named('Property', 'Row', 'Metrics', 'Checks')}]",
         f"entries.Read[{start}, {named('Where', 'Names')}, {literal(item.vectors)}, {named('Object')}]",
         f"entries.Written[{start}, {named('Input')}, {literal([*item.vectors, *unnamed])}]",
     ]

@@ -50,6 +50,8 @@ _TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 _COMMON_PATHS = {"Text": ("id", "_id", *_TIMES), "Date": _TIMES}
 _BOOSTS = (2, 3, 4, 5, 10)
 _REFERENCE_DEPTH = 2
+_MOST_KEYS = 500
+"""The limit for a dict with the properties of all classes. mypy copies that dict many times for each call."""
 _WRITTEN = ("Data", "Input", "Known")
 """The dicts of writes: for variables, and for parameters, which are read-only so that they take what was read too.
 "Known" is for typed classes, and has the names in Python too.
@@ -133,7 +135,6 @@ class Dicts:
         texts = [name for name, kind in kinds.items() if kind == "text"]
         aliases = {
             "Property": literal(stored_name(each.name) for each in item.properties if is_plain(each)),
-            "Selected": f"{self.name(item, 'Property')} | dicts.Selected",
             "Names": literal(kinds),
             "Texts": literal(texts),
             "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
@@ -175,6 +176,8 @@ class Dicts:
             for each in item.properties:
                 for name in each.name, stored_name(each.name), each.attribute:
                     types.setdefault(name, set()).add(self._value(each, "Known"))
+        if len(types) > _MOST_KEYS:
+            return "_KnownProperties: typing.TypeAlias = typing.Mapping[str, object]"
         keys = {name: f"_ReadOnly_[{' | '.join(sorted(found))}]" for name, found in types.items()}
         return "\n".join([*lines, _typed_dict("_KnownProperties", keys, total=False)])
 

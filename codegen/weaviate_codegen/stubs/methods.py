@@ -21,11 +21,12 @@ PLACES = ("First", "Second", "Third", "Fourth", "Fifth", "Sixth", "Seventh", "Ei
 
 _READY, _MISSING = "queries.Ready", "queries.TenantMissing"
 _TENANCIES = ("WithoutTenants", _READY), ("WithTenants", "_State")
-_SCHEMA = "entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection]"
+_SCHEMA = ("_KnownName", "_MultiTenant", "_Reference", "_KnownVector", "_KnownProperties", "_KnownSelection")
 _QUERIED = "entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]"
 _READ = "entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]"
 _WRITTEN = "entries.Written[_Tenancy, _Name, _Input, _Vector]"
 
+_SELECTED = "_Selected | dicts.Selected"
 _KNOWN_CLASS = "_KnownName | type[Model]"
 _FILE = "str | PathLike[str]"
 _BY_WORDS = "UseHasWordsOrFieldTokenization"
@@ -82,7 +83,11 @@ class Methods:
             "Batch.import_objects": self._import,
         }
         written = self._for_objects(definitions, writers[key]) if key in writers else self._for_others(key, definitions)
-        return [self._reading_names(replace(each, docstring=definitions[-1].docstring)) for each in written]
+        written = [self._reading_names(replace(each, docstring=definitions[-1].docstring)) for each in written]
+        if self._checker is Checker.MYPY and key in writers:
+            # With a plain `self`, mypy would read the names of all classes at each call.
+            return [each.on(each.self_type or "object") for each in written]
+        return written
 
     def _for_objects(
         self, definitions: Sequence[Signature], writer: Callable[[Signature], Iterator[Signature]]
@@ -100,7 +105,18 @@ class Methods:
             unchecked = [each.typed(class_name="Unchecked") for each in of_any_name]
             return [*written[:start], *unchecked, *written[start:], *others, *of_any_name]
         written += self._for_errors(method)
-        return [*written[:start], *of_any_name, *written[start:], *others, *self._for_editors(method)]
+        checking = [*written[:start], *of_any_name, *written[start:], *others]
+        return [*self._page_mark(method), *checking, *self._for_editors(method)]
+
+    def _page_mark(self, method: Signature) -> Iterator[Signature]:
+        """Yield a first overload that tells mypy that the methods of two pages differ. No call reaches it.
+
+        mypy simplifies the union of these methods at each call. Without this overload, it would compare all overloads
+        of all pages with each other, which takes a minute for 200 classes.
+        """
+        if self._checker is Checker.MYPY:
+            mark = replace(method, parameters=(Parameter("page", "Never", None, is_keyword=True),), returns="_Page")
+            yield mark.on(self._self(page="entries.OneOfSeveral"))
 
     def _place_of_unchecked(self, written: Sequence[Signature]) -> int:
         """Return the index of the overload for `unchecked(name)`, which must come before all others that take it.
@@ -147,7 +163,7 @@ class Methods:
         )
         for place in PLACES:
             of_class = by_name.on(self._self(page=f"entries.{place}[{_QUERIED}]"))
-            yield of_class.optional("properties", "NameSelection[_Selected]", "...")
+            yield of_class.optional("properties", f"NameSelection[{_SELECTED}]", "...")
             if kind == "Get" and self._checker is Checker.PYRIGHT:  # see `NameSelection`
                 yield from _with_one_name(of_class)
         yield self._elsewhere(method)
@@ -273,13 +289,17 @@ class Methods:
 
     def _self(self, state: str = _MISSING, page: str = "object") -> str:
         """Return the type of `self` on a client with this state and page. The default state takes both."""
+        if self._checker is Checker.MYPY:  # with the resource's own class, mypy would compare the types twice
+            return f"entries.Resource[{state}, {page}]"
         return f"{self._prefix}Checked{self._resource}[{state}, Any, {page}]"
 
     def _reading_names(self, method: Signature) -> Signature:
-        """Let an overload read the names of the whole schema, if it uses one of them."""
-        if not re.search(r"\b_(Known\w+|MultiTenant|Reference)\b", str(method)):
+        """Let an overload read those names of the whole schema that it uses. Reading the others would cost time."""
+        used = set(re.findall(r"\w+", str(method)))
+        if used.isdisjoint(_SCHEMA):
             return method
-        return method.on(self._self(_READY if method.self_type else _MISSING, _SCHEMA))
+        schema = f"entries.Schema[{', '.join(name if name in used else 'Any' for name in _SCHEMA)}]"
+        return method.on(self._self(_READY if method.self_type else _MISSING, schema))
 
     # Computed arguments and errors
 
@@ -349,9 +369,9 @@ def _with_one_name(get: Signature) -> Iterator[Signature]:
 
     At a positional parameter, pyright completes the names of all overloads together. It skips an unpacked tuple.
     """
-    positional = Parameter("*properties", "*tuple[_Selected | None]", None, is_keyword=False)
+    positional = Parameter("*properties", f"*tuple[{_SELECTED} | None]", None, is_keyword=False)
     yield replace(get, parameters=(*get.without("properties").parameters, positional))
-    yield get.required_keyword("properties", "_Selected | None")
+    yield get.required_keyword("properties", f"{_SELECTED} | None")
 
 
 def _with_exact(method: Signature) -> Iterator[Signature]:

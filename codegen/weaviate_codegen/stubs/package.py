@@ -125,7 +125,8 @@ def _clients(sources: Sources, checker: Checker) -> str:
 
 
 def _resource(name: str, prefix: str, sources: Sources, checker: Checker) -> Iterator[str]:
-    yield f"\nclass {prefix}Checked{name}({prefix}{name}, Generic[{_PARAMETERS}]):"
+    resource = "entries.Resource[_State, _Page], " * (checker is Checker.MYPY)
+    yield f"\nclass {prefix}Checked{name}({prefix}{name}, {resource}Generic[{_PARAMETERS}]):"
     for inner, (_, _, place) in RESOURCES.items():
         if place.startswith(f"{name}."):
             yield f"    {place.partition('.')[2]}: {prefix}Checked{inner}[{_PARAMETERS}]"

@@ -62,6 +62,7 @@ def boosts_are_checked(client: TypedClient, built: dict[str, Any]) -> None:
     typed.with_boost({"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3})
     typed.with_boost(built).with_boost({"conditions": [{"filter": where, "weight": 2}]}).do()
     named.with_boost({"conditions": [{"filter": {"path": ["wordCount"], "operator": "Equal", "valueInt": 1}}]}).do()
+    typed.with_boost({"conditions": [{"filter": Article.word_count > 1000}], "weight": 0.8}).do()
     typed.with_boost({"conditons": []})  # mistake
     typed.with_boost({"conditions": [{"timeDecay": {"property": "publishdAt", "scale": "7d"}}]})  # mistake
     named.with_boost({"conditions": [{"filter": {"path": ["titel"], "operator": "Equal", "valueInt": 1}}]})  # mistake

@@ -22,6 +22,7 @@ from weaviate.classes._typing.by_checker import ByChecker as ByChecker
 from weaviate.classes._typing.by_checker import ComputedFilter as ComputedFilter
 from weaviate.classes._typing.by_checker import Only as Only
 from weaviate.classes._typing.by_checker import Untyped as Untyped
+from weaviate.classes.typed_conditions import Condition
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql import searches
 from weaviate.gql.get import AdditionalProperties, LinkTo
@@ -121,7 +122,7 @@ class PropertyValue(searches.PropertyValue, Generic[_Name]):
     property: Required[_Name]
 
 class BoostCondition(searches.BoostCondition, Generic[_T, _Name], total=False):
-    filter: _T | Untyped
+    filter: _T | Untyped | Condition[Any]
     timeDecay: TimeDecay[_Name]
     numericDecay: NumericDecay[_Name]
     propertyValue: PropertyValue[_Name]

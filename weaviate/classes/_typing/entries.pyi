@@ -28,6 +28,7 @@ _Input = TypeVar("_Input")
 _MultiTenant = TypeVar("_MultiTenant")
 _Reference = TypeVar("_Reference")
 _T_co = TypeVar("_T_co", covariant=True)
+_State_co = TypeVar("_State_co", covariant=True)
 _P = ParamSpec("_P")
 
 # The entry of a class is a subclass of these three. `_State` says if the class still needs a tenant on this client.
@@ -43,10 +44,16 @@ class Written(Generic[_State, _Name, _Input, _Vector]):
 
 # Pages
 
+class Resource(Generic[_State_co, _T_co]):
+    """A resource with its state and its page."""
+
 class Schema(Generic[_Name, _MultiTenant, _Reference, _Vector, _Input, _Selected]):
     """The names of all classes together. `_MultiTenant` has those of the multi-tenant classes."""
 
-class Elsewhere(Generic[_Name]):
+class OneOfSeveral:
+    """A page of a schema that has several."""
+
+class Elsewhere(OneOfSeveral, Generic[_Name]):
     """The names of the classes on other pages."""
 
 class First(Generic[_T_co]): ...

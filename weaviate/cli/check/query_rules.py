@@ -79,7 +79,7 @@ def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) ->
 def _prompt_errors(query: FieldNode, definition: JsonObject) -> Iterator[str]:
     """Yield an error message for each `{property}` in a query's single prompt that the class does not have.
 
-    Grouped tasks are not checked, because servers treat braces in them as plain text.
+    Grouped tasks are not checked, because servers fill no properties into them.
     """
     additional = [field for each in fields_of(query) if each.name.value == "_additional" for field in fields_of(each)]
     for single in (_argument(field, "singleResult") for field in additional if field.name.value == "generate"):

@@ -123,13 +123,10 @@ _Row = TypeVar("_Row")
 _Selected = TypeVar("_Selected")
 _Where = TypeVar("_Where")
 
-class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
+class CheckedBackup(Backup, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -164,10 +161,7 @@ class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def restore(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -214,7 +208,7 @@ class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
     @overload
     def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
 
-class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
+class CheckedBatch(Batch, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     def configure(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -249,301 +243,280 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> Self: ...
     @overload
     def add_data_object(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    def add_data_object(
+        self: object, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object = None, vector: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object = None, vector: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -551,64 +524,48 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> str: ...
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName | None = None,
+        self: object, data_object: AnyDict | PydanticModel | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, *, vector: BuiltDict[Computed], tenant: str | None = None,
     ) -> str: ...
     @overload
+    def add_reference(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
     ) -> None: ...
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model,
         from_object_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
@@ -616,81 +573,84 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: Computed,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
     def import_objects(
-        self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    def import_objects(
+        self: object, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self, objects: Objects, class_name: _ReadyClass, *, uuid: UuidSource = None, vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        self: object, objects: Objects, class_name: _ReadyClass, *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None, vector: VectorSource = None,
         tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self, objects: Objects, class_name: type[_ClassWithoutTenants], *, uuid: Selectable[_ClassWithoutTenants],
+        self: object, objects: Objects, class_name: type[_ClassWithoutTenants], *,
+        uuid: Selectable[_ClassWithoutTenants], vector: VectorSource = None, tenant: str | None = None,
+        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def import_objects(
+        self: entries.Resource[queries.Ready, object], objects: Objects, class_name: type[A], *, uuid: Selectable[A],
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self: CheckedBatch[queries.Ready, Any, object], objects: Objects, class_name: type[A], *, uuid: Selectable[A],
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult: ...
-    @overload
-    def import_objects(
-        self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        self: object, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
-        self, objects: Objects, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
+        self: object, objects: Objects, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
         uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
         if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     def update_objects(
-        self, class_name: Computed, changes: AnyDict | A | Objects, *,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    def update_objects(
+        self: object, class_name: Computed, changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
@@ -698,7 +658,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self, class_name: type[A], changes: AnyDict | A | Objects, *,
+        self: object, class_name: type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
@@ -706,7 +666,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self, class_name: type[A], changes: AnyDict | A | Objects, *,
+        self: object, class_name: type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
@@ -714,9 +674,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.First[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -725,9 +684,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -736,9 +694,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -747,9 +704,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -758,9 +714,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -769,9 +724,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -780,9 +734,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Seventh[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -791,9 +744,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | Objects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -802,81 +754,85 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: CheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, changes: object, *,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, changes: object, *,
         where: object = None, exact: object = False, all_objects: object = False, uuid: object = None,
         vector: object = None, upsert: object = False, tenant: object = None, dry_run: object = False,
         parallel: object = 8, progress: object = None, **options: Unpack[FileOptions],
     ) -> Never: ...
     @overload
     def update_objects(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], changes: AnyDict | A | Objects,
-        *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        changes: AnyDict | A | Objects, *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[FileOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self, class_name: str | type[A], changes: AnyDict | A | Objects, *, where: BuiltDict[Computed],
+        self: object, class_name: str | type[A], changes: AnyDict | A | Objects, *, where: BuiltDict[Computed],
         exact: bool = False, all_objects: bool = False, uuid: UuidSource | Selectable[A] = None,
         vector: VectorSource = None, upsert: bool = False, tenant: str | None = None, dry_run: bool = False,
         parallel: int = 8, progress: bool | None = None, **options: Unpack[FileOptions],
     ) -> UpdateResult: ...
     @overload
     def delete_objects(
-        self, class_name: Computed, where: Where | AnyDict | Condition[A], output: str = "minimal",
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    def delete_objects(
+        self: object, class_name: Computed, where: Where | AnyDict | Condition[A], output: str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[_ClassWithoutTenants], where: Where | AnyDict | Condition[_ClassWithoutTenants],
+        self: object, class_name: type[_ClassWithoutTenants], where: Where | AnyDict | Condition[_ClassWithoutTenants],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[queries.Ready, Any, object], class_name: type[A], where: Where | AnyDict | Condition[A],
+        self: entries.Resource[queries.Ready, object], class_name: type[A], where: Where | AnyDict | Condition[A],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
         dry_run: bool = False, *, tenant: str | None, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output, dry_run: bool,
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output, dry_run: bool,
         tenant: str | None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[_ClassWithoutTenants],
+        self: object, class_name: type[_ClassWithoutTenants],
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[queries.Ready, Any, object], class_name: type[A],
+        self: entries.Resource[queries.Ready, object], class_name: type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -884,8 +840,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -893,8 +849,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -902,8 +858,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -911,8 +867,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -920,8 +876,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -929,8 +885,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -938,8 +894,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -947,8 +903,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -956,8 +912,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -965,8 +921,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -974,8 +930,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -983,8 +939,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -992,8 +948,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -1001,8 +957,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -1010,8 +966,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -1019,8 +975,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -1028,8 +984,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -1037,8 +993,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -1046,8 +1002,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -1055,8 +1011,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -1064,8 +1020,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -1073,8 +1029,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -1082,8 +1038,8 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -1091,34 +1047,31 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: CheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, where: object,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, where: object,
         output: object = "minimal", dry_run: object = False, tenant: object = None, *, all: object = False,
         exact: object = False,
     ) -> Never: ...
     @overload
     def delete_objects(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal", dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: str | type[A], where: BuiltDict[Computed], output: str = "minimal", dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        self: object, class_name: str | type[A], where: BuiltDict[Computed], output: str = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        self: object, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed,
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
 
-class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
+class CheckedCluster(Cluster, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     def get_nodes_status(
-        self: CheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
@@ -1130,43 +1083,33 @@ class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
         self, class_name: ClassName | None = None, *, output: Computed,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
+class CheckedReference(Reference, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
+    @overload
+    def add(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1174,64 +1117,54 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def add(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
+    def delete(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1239,34 +1172,33 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def delete(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
+    @overload
+    def update(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1274,10 +1206,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1285,10 +1214,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1296,10 +1222,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
@@ -1308,227 +1231,213 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed,
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> None: ...
 
-class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
+class CheckedDataObject(DataObject, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     reference: CheckedReference[_State, _ReadyClass, _Page]
     @overload
+    def create(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object = None, vector: object = None, consistency_level: object = None,
-        tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object = None, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -1536,19 +1445,15 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -1556,9 +1461,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -1567,199 +1471,188 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> str: ...
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> str: ...
     @overload
+    def update(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -1767,19 +1660,15 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -1787,9 +1676,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -1798,199 +1686,188 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
+    def replace(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -1998,19 +1875,15 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2018,9 +1891,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -2029,54 +1901,53 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
+    @overload
+    def get_by_id(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
     @overload
     def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
     @overload
     def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> _ClassWithoutTenants | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[queries.Ready, Any, object], uuid: UUID,
-        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
-        node_name: str | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        self: entries.Resource[queries.Ready, object], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], node_name: str | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> A | None: ...
     @overload
     def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None,
     ) -> A | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2085,8 +1956,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2095,8 +1966,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2105,8 +1976,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2115,8 +1986,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2125,8 +1996,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2135,8 +2006,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2145,8 +2016,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2155,8 +2026,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2165,8 +2036,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2175,8 +2046,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2185,8 +2056,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2195,8 +2066,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2205,8 +2076,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2215,8 +2086,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2225,8 +2096,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2235,75 +2106,77 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], uuid: object,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], uuid: object,
         additional_properties: object = None, with_vector: object = False, class_name: _Name = None,
         node_name: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> JsonObject | A | None: ...
     @overload
     def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | type[A] | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> Any | None: ...
     @overload
+    def get(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> JsonObject | None: ...
     @overload
     def get(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> _ClassWithoutTenants | None: ...
     @overload
     def get(
-        self: CheckedDataObject[queries.Ready, Any, object], uuid: UUID,
-        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
-        node_name: str | None = None, consistency_level: dicts.Level | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        self: entries.Resource[queries.Ready, object], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], node_name: str | None = None,
+        consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> A | None: ...
     @overload
     def get(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None,
     ) -> A | None: ...
     @overload
     def get(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[_ClassWithoutTenants], node_name: str | None = None,
+        self: object, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[_ClassWithoutTenants]: ...
     @overload
     def get(
-        self: CheckedDataObject[queries.Ready, Any, object], uuid: None = None,
+        self: entries.Resource[queries.Ready, object], uuid: None = None,
         additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
         node_name: str | None = None, consistency_level: dicts.Level | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[A]: ...
     @overload
     def get(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        self: object, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None,
     ) -> list[A]: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2313,8 +2186,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2324,8 +2197,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2335,8 +2208,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2346,8 +2219,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2357,8 +2230,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2368,8 +2241,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2379,8 +2252,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2390,8 +2263,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2401,8 +2274,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2412,8 +2285,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2423,8 +2296,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2434,8 +2307,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2445,8 +2318,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2456,8 +2329,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2467,8 +2340,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2478,8 +2351,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> _Object | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2489,8 +2362,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2500,8 +2373,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2511,8 +2384,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2522,8 +2395,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2533,8 +2406,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2544,8 +2417,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2555,8 +2428,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2566,8 +2439,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2577,8 +2450,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2588,8 +2461,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2599,8 +2472,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2610,8 +2483,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2621,8 +2494,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2632,8 +2505,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2643,8 +2516,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -2654,35 +2527,37 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], uuid: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], uuid: object = None,
         additional_properties: object = None, with_vector: object = False, class_name: _Name = None,
         node_name: object = None, consistency_level: object = None, limit: object = None, after: object = None,
         offset: object = None, sort: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], node_name: str | None = None,
-        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> Any: ...
     @overload
     def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: ClassName | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, class_name: ClassName | None = None, node_name: str | None = None, *,
+        consistency_level: Computed, limit: int | None = None, after: UUID | None = None, offset: int | None = None,
+        sort: AnyDict | None = None, tenant: str | None = None,
     ) -> Any | None: ...
     @overload
+    def iterate(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def iterate(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        self: object, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[JsonObject]: ...
     @overload
     def iterate(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -2693,7 +2568,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
@@ -2702,15 +2577,16 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -2718,7 +2594,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_ClassWithoutTenants]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -2726,14 +2602,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[A]: ...
     @overload
     def iterate(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> Iterator[A]: ...
     @overload
     def iterate(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -2744,7 +2620,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
@@ -2753,15 +2629,16 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> Iterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization] | None = None,
         exact: Literal[True], properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         tenant: str | None = None, include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto",
@@ -2769,7 +2646,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_ClassWithoutTenants]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -2777,7 +2654,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[A]: ...
     @overload
     def iterate(
-        self, class_name: type[A], *,
+        self: object, class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -2785,8 +2662,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[A]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2796,8 +2673,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2807,8 +2684,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2818,8 +2695,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2829,8 +2706,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2840,8 +2717,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2851,8 +2728,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2862,8 +2739,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2873,8 +2750,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2884,8 +2761,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2895,8 +2772,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2906,8 +2783,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2917,8 +2794,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2928,8 +2805,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2939,8 +2816,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2950,8 +2827,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -2961,13 +2838,13 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[_Object]: ...
     @overload
     def iterate(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, *,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, *,
         where: object = None, exact: object = False, properties: object = None, tenant: object = None,
         include: object = None, batch_size: object = "auto", after: object = None, consistency_level: object = None,
     ) -> Never: ...
     @overload
     def iterate(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -2975,35 +2852,38 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Iterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
+        self: object, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: BuiltNames[Computed], tenant: str | None = None, include: Sequence[str] | None = None,
-        batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: BuiltNames[Computed], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed,
     ) -> Iterator[Any]: ...
     @overload
+    def export(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def export(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[JsonObject]: ...
     @overload
     def export(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -3014,7 +2894,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self: CheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
@@ -3023,15 +2903,16 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
@@ -3039,7 +2920,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_ClassWithoutTenants]: ...
     @overload
     def export(
-        self: CheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -3047,14 +2928,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[A]: ...
     @overload
     def export(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> Export[A]: ...
     @overload
     def export(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -3065,7 +2946,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self: CheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
@@ -3074,15 +2955,16 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> Export[selections.Result]: ...
     @overload
     def export(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization] | None = None,
         exact: Literal[True], properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
@@ -3090,7 +2972,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_ClassWithoutTenants]: ...
     @overload
     def export(
-        self: CheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -3098,7 +2980,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[A]: ...
     @overload
     def export(
-        self, class_name: type[A], *,
+        self: object, class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -3106,8 +2988,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[A]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3117,8 +2999,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3128,8 +3010,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3139,8 +3021,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3150,8 +3032,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3161,8 +3043,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3172,8 +3054,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3183,8 +3065,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3194,8 +3076,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3205,8 +3087,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3216,8 +3098,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3227,8 +3109,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3238,8 +3120,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3249,8 +3131,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3260,8 +3142,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3271,8 +3153,8 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -3282,14 +3164,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[_Object]: ...
     @overload
     def export(
-        self: CheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, *,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, *,
         where: object = None, exact: object = False, properties: object = None, vectors: object = False,
         tenant: object = None, parallel: object = 4, batch_size: object = 1000, resume: object = None,
         progress: object = None, consistency_level: object = None,
     ) -> Never: ...
     @overload
     def export(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -3297,107 +3179,96 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     ) -> Export[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
+        self: object, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: BuiltNames[Computed], vectors: bool | Sequence[str] = False, tenant: str | None = None,
-        parallel: int = 4, batch_size: int = 1000, resume: str | None = None, progress: bool | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: BuiltNames[Computed], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None, consistency_level: Computed,
     ) -> Export[Any]: ...
     @overload
+    def delete(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def delete(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self, uuid: UUID | Model, class_name: _ReadyClass | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | Model, class_name: _ReadyClass | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None: ...
     @overload
     def delete(
-        self, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     def delete(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        self: object, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> None: ...
     @overload
+    def exists(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def exists(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> bool: ...
     @overload
     def exists(
-        self, uuid: UUID | Model, class_name: _ReadyClass | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | Model, class_name: _ReadyClass | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> bool: ...
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool: ...
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool: ...
     @overload
     def exists(
-        self, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> bool: ...
     @overload
     def exists(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        self: object, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> bool: ...
     @overload
     def validate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
@@ -3407,12 +3278,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
 
-class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
+class CheckedQuery(Query, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
-    def get(self, class_name: Computed, properties: Any = None) -> GetBuilder: ...
+    def get(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
+    def get(self: object, class_name: Computed, properties: Any = None) -> GetBuilder: ...
     @overload
     def get(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -3420,12 +3293,12 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
     ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        self: object, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
     ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self,
+        self: object,
         class_name: selections.SelectsWithTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -3433,219 +3306,190 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
     ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def get(
-        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        self: object, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
     ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def get(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
         properties: Selection[A] | None = None,
     ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+        self: object, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
     ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
+    def get(self: object, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: CheckedQuery[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name,
         properties: object = None,
     ) -> Never: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, _KnownSelection]],
         class_name: _KnownName | Rough, properties: _KnownSelection | None = None,
     ) -> queries.UnknownClassOrProperty: ...
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed,
     ) -> queries.UncheckedGet[_State]: ...
     @overload
-    def get(self, class_name: Any, properties: BuiltNames[Computed] | Computed) -> GetBuilder: ...
+    def get(self: object, class_name: Any, properties: BuiltNames[Computed] | Computed) -> GetBuilder: ...
     @overload
-    def aggregate(self, class_name: Computed) -> AggregateBuilder: ...
+    def aggregate(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
+    def aggregate(self: object, class_name: Computed) -> AggregateBuilder: ...
     @overload
     def aggregate(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
     ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
     @overload
     def aggregate(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
     ) -> TypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def aggregate(self, class_name: type[A]) -> TypedAggregate[A]: ...
+    def aggregate(self: object, class_name: type[A]) -> TypedAggregate[A]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: CheckedQuery[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name,
     ) -> Never: ...
     @overload
     def aggregate(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | Rough,
     ) -> queries.UnknownClassOrProperty: ...
 
-class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
+class CheckedProperty(Property, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None: ...
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None: ...
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model],
         schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
     ) -> None: ...
@@ -3656,24 +3500,18 @@ class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
 
-class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
+class CheckedSchema(Schema, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     property: CheckedProperty[_State, _ReadyClass, _Page]
     @overload
     def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
     @overload
     def create(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None: ...
     @overload
     def create(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
@@ -3682,54 +3520,36 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
     def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
     @overload
     def create_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None: ...
     @overload
     def create_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
     def create_class(self, schema_class: BuiltDict[Computed]) -> None: ...
     @overload
     def delete_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None: ...
     @overload
     def delete_class(self, class_name: Computed) -> None: ...
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None: ...
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None: ...
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | Rough, config: dicts.ClassDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
@@ -3740,30 +3560,21 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
     def get(self, class_name: None = None) -> responses.Schema: ...
     @overload
     def get(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class: ...
     @overload
     def get(self, class_name: Computed) -> responses.Class: ...
     @overload
     def get_class_shards(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     def update_class_shard(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
@@ -3776,60 +3587,42 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
     ) -> Any | list[Any]: ...
     @overload
     def add_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None: ...
     @overload
     def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     def remove_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None: ...
     @overload
     def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     def get_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]: ...
     @overload
     def get_class_tenants(self, class_name: Computed) -> list[Tenant]: ...
     @overload
     def get_class_tenant(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None: ...
     @overload
     def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None: ...
     @overload
     def tenant_exists(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool: ...
     @overload
     def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool: ...
     @overload
     def update_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None: ...
     @overload
@@ -3856,13 +3649,10 @@ class CheckedClient(Client[RestT_co]):
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self: ...
 
-class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedBackup(AsyncBackup, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -3897,10 +3687,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     async def restore(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -3949,7 +3736,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
 
-class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedBatch(AsyncBatch, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     def configure(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -3984,301 +3771,280 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> Self: ...
     @overload
     async def add_data_object(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def add_data_object(
+        self: object, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None, vector: dicts.Vectors[_Vector] | None,
         tenant: str | None,
     ) -> str: ...
     @overload
     def add_data_object(
-        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object = None, vector: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object = None, vector: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -4286,64 +4052,50 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> str: ...
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_data_object(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName | None = None,
+        self: object, data_object: AnyDict | PydanticModel | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, *, vector: BuiltDict[Computed], tenant: str | None = None,
     ) -> str: ...
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def add_reference(
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model,
         from_object_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
@@ -4351,82 +4103,85 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> None: ...
     @overload
     async def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: Computed,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add_reference(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        self: object, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def import_objects(
-        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def import_objects(
+        self: object, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self, objects: AsyncObjects, class_name: _ReadyClass, *, uuid: UuidSource = None, vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        self: object, objects: AsyncObjects, class_name: _ReadyClass, *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self, objects: AsyncObjects, class_name: type[_ClassWithoutTenants], *, uuid: Selectable[_ClassWithoutTenants],
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        self: object, objects: AsyncObjects, class_name: type[_ClassWithoutTenants], *,
+        uuid: Selectable[_ClassWithoutTenants], vector: VectorSource = None, tenant: str | None = None,
+        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[queries.Ready, Any, object], objects: AsyncObjects, class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], objects: AsyncObjects, class_name: type[A], *,
         uuid: Selectable[A], vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None,
         total: int | None = None, objects_per_minute: float | None = None, if_exists: IfExists = "replace",
         **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        self: object, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
-        self, objects: AsyncObjects, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
-        uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
+        self: object, objects: AsyncObjects, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        *, uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
         if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult: ...
     @overload
     async def update_objects(
-        self, class_name: Computed, changes: AnyDict | A | AsyncObjects, *,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def update_objects(
+        self: object, class_name: Computed, changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
@@ -4434,7 +4189,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        self: object, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
@@ -4442,7 +4197,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        self: object, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
@@ -4450,9 +4205,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.First[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4461,9 +4215,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4472,9 +4225,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4483,9 +4235,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4494,9 +4245,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4505,9 +4255,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4516,9 +4265,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Seventh[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4527,9 +4275,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, changes: AnyDict | Model | AsyncObjects, *, where: _Where | None = None, exact: bool = False,
         all_objects: bool = False, uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None,
@@ -4538,14 +4285,14 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name,
-        changes: object, *, where: object = None, exact: object = False, all_objects: object = False,
-        uuid: object = None, vector: object = None, upsert: object = False, tenant: object = None,
-        dry_run: object = False, parallel: object = 8, progress: object = None, **options: Unpack[FileOptions],
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, changes: object, *,
+        where: object = None, exact: object = False, all_objects: object = False, uuid: object = None,
+        vector: object = None, upsert: object = False, tenant: object = None, dry_run: object = False,
+        parallel: object = 8, progress: object = None, **options: Unpack[FileOptions],
     ) -> Never: ...
     @overload
     async def update_objects(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         changes: AnyDict | A | AsyncObjects, *, where: Where | AnyDict | Condition[A] | None = None,
         exact: bool = False, all_objects: bool = False, uuid: UuidSource | Selectable[A] = None,
         vector: VectorSource = None, upsert: bool = False, tenant: str | None = None, dry_run: bool = False,
@@ -4553,66 +4300,70 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self, class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *, where: BuiltDict[Computed],
+        self: object, class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *, where: BuiltDict[Computed],
         exact: bool = False, all_objects: bool = False, uuid: UuidSource | Selectable[A] = None,
         vector: VectorSource = None, upsert: bool = False, tenant: str | None = None, dry_run: bool = False,
         parallel: int = 8, progress: bool | None = None, **options: Unpack[FileOptions],
     ) -> UpdateResult: ...
     @overload
     async def delete_objects(
-        self, class_name: Computed, where: Where | AnyDict | Condition[A], output: str = "minimal",
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def delete_objects(
+        self: object, class_name: Computed, where: Where | AnyDict | Condition[A], output: str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[_ClassWithoutTenants], where: Where | AnyDict | Condition[_ClassWithoutTenants],
+        self: object, class_name: type[_ClassWithoutTenants], where: Where | AnyDict | Condition[_ClassWithoutTenants],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[queries.Ready, Any, object], class_name: type[A], where: Where | AnyDict | Condition[A],
+        self: entries.Resource[queries.Ready, object], class_name: type[A], where: Where | AnyDict | Condition[A],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
         dry_run: bool = False, *, tenant: str | None, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output, dry_run: bool,
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output, dry_run: bool,
         tenant: str | None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[_ClassWithoutTenants],
+        self: object, class_name: type[_ClassWithoutTenants],
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[queries.Ready, Any, object], class_name: type[A],
+        self: entries.Resource[queries.Ready, object], class_name: type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        self: object, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4620,8 +4371,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4629,8 +4380,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4638,8 +4389,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4647,8 +4398,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4656,8 +4407,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4665,8 +4416,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4674,8 +4425,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4683,8 +4434,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4692,8 +4443,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4701,8 +4452,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4710,8 +4461,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4719,8 +4470,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4728,8 +4479,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4737,8 +4488,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4746,8 +4497,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4755,8 +4506,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4764,8 +4515,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4773,8 +4524,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4782,8 +4533,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4791,8 +4542,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4800,8 +4551,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False,
@@ -4809,8 +4560,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output = "minimal", dry_run: bool = False, *,
@@ -4818,8 +4569,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, where: _Where, output: dicts.Output, dry_run: bool, tenant: str | None, *, all: bool = False,
@@ -4827,34 +4578,31 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, where: object,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, where: object,
         output: object = "minimal", dry_run: object = False, tenant: object = None, *, all: object = False,
         exact: object = False,
     ) -> Never: ...
     @overload
     async def delete_objects(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal", dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: str | type[A], where: BuiltDict[Computed], output: str = "minimal", dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        self: object, class_name: str | type[A], where: BuiltDict[Computed], output: str = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        self: object, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed,
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse: ...
 
-class AsyncCheckedCluster(AsyncCluster, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedCluster(AsyncCluster, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     async def get_nodes_status(
-        self: AsyncCheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
@@ -4866,43 +4614,33 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_State, _ReadyClass, _Page]):
         self, class_name: ClassName | None = None, *, output: Computed,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedReference(AsyncReference, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
+    @overload
+    async def add(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
     @overload
     async def add(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def add(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -4910,64 +4648,54 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def add(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def add(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
+    async def delete(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def delete(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def delete(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -4975,34 +4703,33 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def delete(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model, from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
+    @overload
+    async def update(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
     @overload
     async def update(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -5010,10 +4737,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -5021,10 +4745,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -5032,10 +4753,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
@@ -5044,227 +4762,213 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     ) -> None: ...
     @overload
     async def update(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
+        self: object, from_uuid: UUID | Model, from_property_name: Computed,
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        self: object, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> None: ...
 
-class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedDataObject(AsyncDataObject, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     reference: AsyncCheckedReference[_State, _ReadyClass, _Page]
     @overload
+    async def create(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID | None = None, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> str: ...
     @overload
     def create(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object = None, vector: object = None, consistency_level: object = None,
-        tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object = None, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -5272,19 +4976,15 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -5292,9 +4992,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -5303,199 +5002,188 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> str: ...
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str: ...
     @overload
     async def create(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> str: ...
     @overload
+    async def update(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def update(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -5503,19 +5191,15 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -5523,9 +5207,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -5534,199 +5217,188 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def update(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
+    async def replace(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Seventh[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.Ready, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Written[queries.TenantMissing, _Name, _Input, _Vector]],
         ],
         data_object: _Input, class_name: _Name, uuid: UUID, vector: dicts.Vectors[_Vector] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
     ) -> None: ...
     @overload
     def replace(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], data_object: object,
-        class_name: _Name, uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], data_object: object, class_name: _Name,
+        uuid: object, vector: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -5734,19 +5406,15 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.Ready, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -5754,9 +5422,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties | Either | Or,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], uuid: UUID | None = None,
@@ -5765,54 +5432,55 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> None: ...
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, *, vector: BuiltDict[Computed],
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, *, vector: BuiltDict[Computed],
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def replace(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self: object, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: ClassName | None = None, uuid: UUID | None = None, vector: VectorInput | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never,
+    ) -> _Page: ...
+    @overload
+    async def get_by_id(
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
     @overload
     async def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> _ClassWithoutTenants | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], uuid: UUID,
-        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
-        node_name: str | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        self: entries.Resource[queries.Ready, object], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], node_name: str | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> A | None: ...
     @overload
     async def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None,
     ) -> A | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5821,8 +5489,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5831,8 +5499,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5841,8 +5509,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5851,8 +5519,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5861,8 +5529,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5871,8 +5539,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5881,8 +5549,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5891,8 +5559,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5901,8 +5569,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5911,8 +5579,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5921,8 +5589,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5931,8 +5599,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5941,8 +5609,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5951,8 +5619,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5961,8 +5629,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get_by_id(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -5971,75 +5639,77 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     def get_by_id(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], uuid: object,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], uuid: object,
         additional_properties: object = None, with_vector: object = False, class_name: _Name = None,
         node_name: object = None, consistency_level: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> JsonObject | A | None: ...
     @overload
     async def get_by_id(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | type[A] | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> Any | None: ...
     @overload
+    async def get(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> JsonObject | None: ...
     @overload
     async def get(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> _ClassWithoutTenants | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], uuid: UUID,
-        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
-        node_name: str | None = None, consistency_level: dicts.Level | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        self: entries.Resource[queries.Ready, object], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], node_name: str | None = None,
+        consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> A | None: ...
     @overload
     async def get(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        self: object, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None,
     ) -> A | None: ...
     @overload
     async def get(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[_ClassWithoutTenants], node_name: str | None = None,
+        self: object, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: type[_ClassWithoutTenants], node_name: str | None = None,
         consistency_level: dicts.Level | None = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[_ClassWithoutTenants]: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], uuid: None = None,
+        self: entries.Resource[queries.Ready, object], uuid: None = None,
         additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
         node_name: str | None = None, consistency_level: dicts.Level | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[A]: ...
     @overload
     async def get(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        self: object, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None,
     ) -> list[A]: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6049,8 +5719,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6060,8 +5730,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6071,8 +5741,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6082,8 +5752,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6093,8 +5763,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6104,8 +5774,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6115,8 +5785,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6126,8 +5796,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6137,8 +5807,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6148,8 +5818,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6159,8 +5829,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6170,8 +5840,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6181,8 +5851,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6192,8 +5862,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6203,8 +5873,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6214,8 +5884,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> _Object | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6225,8 +5895,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6236,8 +5906,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6247,8 +5917,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6258,8 +5928,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6269,8 +5939,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6280,8 +5950,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6291,8 +5961,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6302,8 +5972,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6313,8 +5983,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6324,8 +5994,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6335,8 +6005,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6346,8 +6016,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6357,8 +6027,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6368,8 +6038,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6379,8 +6049,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     async def get(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -6390,35 +6060,37 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> dicts.Page[_Object] | None: ...
     @overload
     def get(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], uuid: object = None,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], uuid: object = None,
         additional_properties: object = None, with_vector: object = False, class_name: _Name = None,
         node_name: object = None, consistency_level: object = None, limit: object = None, after: object = None,
         offset: object = None, sort: object = None, tenant: object = None,
     ) -> Never: ...
     @overload
     async def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], node_name: str | None = None,
-        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> Any: ...
     @overload
     async def get(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: ClassName | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, class_name: ClassName | None = None, node_name: str | None = None, *,
+        consistency_level: Computed, limit: int | None = None, after: UUID | None = None, offset: int | None = None,
+        sort: AnyDict | None = None, tenant: str | None = None,
     ) -> Any | None: ...
     @overload
+    def iterate(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def iterate(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        self: object, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[JsonObject]: ...
     @overload
     def iterate(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -6429,7 +6101,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
@@ -6438,15 +6110,16 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -6454,7 +6127,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_ClassWithoutTenants]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -6462,14 +6135,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[A]: ...
     @overload
     def iterate(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> AsyncIterator[A]: ...
     @overload
     def iterate(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -6480,7 +6153,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
@@ -6489,15 +6162,16 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
     ) -> AsyncIterator[selections.Result]: ...
     @overload
     def iterate(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization] | None = None,
         exact: Literal[True], properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         tenant: str | None = None, include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto",
@@ -6505,7 +6179,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_ClassWithoutTenants]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -6513,7 +6187,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[A]: ...
     @overload
     def iterate(
-        self, class_name: type[A], *,
+        self: object, class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -6521,8 +6195,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[A]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6532,8 +6206,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6543,8 +6217,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6554,8 +6228,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6565,8 +6239,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6576,8 +6250,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6587,8 +6261,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6598,8 +6272,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6609,8 +6283,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6620,8 +6294,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6631,8 +6305,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6642,8 +6316,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6653,8 +6327,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6664,8 +6338,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6675,8 +6349,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6686,8 +6360,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6697,13 +6371,13 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[_Object]: ...
     @overload
     def iterate(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, *,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, *,
         where: object = None, exact: object = False, properties: object = None, tenant: object = None,
         include: object = None, batch_size: object = "auto", after: object = None, consistency_level: object = None,
     ) -> Never: ...
     @overload
     def iterate(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
@@ -6711,35 +6385,38 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncIterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
+        self: object, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: BuiltNames[Computed], tenant: str | None = None, include: Sequence[str] | None = None,
-        batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: BuiltNames[Computed], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[Any]: ...
     @overload
     def iterate(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed,
     ) -> AsyncIterator[Any]: ...
     @overload
+    def export(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     def export(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[JsonObject]: ...
     @overload
     def export(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -6750,7 +6427,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
@@ -6759,15 +6436,16 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
@@ -6775,7 +6453,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_ClassWithoutTenants]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -6783,14 +6461,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[A]: ...
     @overload
     def export(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        self: object, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> AsyncExport[A]: ...
     @overload
     def export(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -6801,7 +6479,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object],
+        self: entries.Resource[queries.Ready, object],
         class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
@@ -6810,15 +6488,16 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self, class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result],
-        *, where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        self: object,
+        class_name: selections.Selects[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
     ) -> AsyncExport[selections.Result]: ...
     @overload
     def export(
-        self, class_name: type[_ClassWithoutTenants], *,
+        self: object, class_name: type[_ClassWithoutTenants], *,
         where: Where | AnyDict | Condition[_ClassWithoutTenants, UseHasWordsOrFieldTokenization] | None = None,
         exact: Literal[True], properties: Sequence[str | Selectable[_ClassWithoutTenants]] | None = None,
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
@@ -6826,7 +6505,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_ClassWithoutTenants]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[queries.Ready, Any, object], class_name: type[A], *,
+        self: entries.Resource[queries.Ready, object], class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -6834,7 +6513,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[A]: ...
     @overload
     def export(
-        self, class_name: type[A], *,
+        self: object, class_name: type[A], *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -6842,8 +6521,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[A]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6853,8 +6532,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.First[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6864,8 +6543,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6875,8 +6554,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Second[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6886,8 +6565,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6897,8 +6576,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Third[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6908,8 +6587,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6919,8 +6598,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fourth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6930,8 +6609,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6941,8 +6620,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Fifth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6952,8 +6631,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6963,8 +6642,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Sixth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6974,8 +6653,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6985,8 +6664,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -6996,8 +6675,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.Ready, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -7007,8 +6686,8 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Eighth[entries.Read[queries.TenantMissing, _Name, _Where, _Property, _Vector, _Object]],
         ],
         class_name: _Name, *, where: _Where | None = None, exact: bool = False,
@@ -7018,14 +6697,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[_Object]: ...
     @overload
     def export(
-        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name, *,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name, *,
         where: object = None, exact: object = False, properties: object = None, vectors: object = False,
         tenant: object = None, parallel: object = 4, batch_size: object = 1000, resume: object = None,
         progress: object = None, consistency_level: object = None,
     ) -> Never: ...
     @overload
     def export(
-        self, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
+        self: object, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never], *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
@@ -7033,107 +6712,96 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     ) -> AsyncExport[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
+        self: object, class_name: ClassName, *, where: BuiltDict[Computed], exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: BuiltNames[Computed], vectors: bool | Sequence[str] = False, tenant: str | None = None,
-        parallel: int = 4, batch_size: int = 1000, resume: str | None = None, progress: bool | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: BuiltNames[Computed], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[Any]: ...
     @overload
     def export(
-        self, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
+        self: object, class_name: ClassName, *, where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None, consistency_level: Computed,
     ) -> AsyncExport[Any]: ...
     @overload
+    async def delete(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def delete(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self, uuid: UUID | Model, class_name: _ReadyClass | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | Model, class_name: _ReadyClass | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None: ...
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None: ...
     @overload
     async def delete(
-        self, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> None: ...
     @overload
     async def delete(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        self: object, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> None: ...
     @overload
+    async def exists(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
     async def exists(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        self: object, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> bool: ...
     @overload
     async def exists(
-        self, uuid: UUID | Model, class_name: _ReadyClass | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
+        self: object, uuid: UUID | Model, class_name: _ReadyClass | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> bool: ...
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool: ...
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool: ...
     @overload
     async def exists(
-        self, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
+        self: object, uuid: UUID | Model, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
     ) -> bool: ...
     @overload
     async def exists(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        self: object, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
     ) -> bool: ...
     @overload
     async def validate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
@@ -7143,12 +6811,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
 
-class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedQuery(AsyncQuery, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
-    def get(self, class_name: Computed, properties: Any = None) -> AsyncGetBuilder: ...
+    def get(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
+    def get(self: object, class_name: Computed, properties: Any = None) -> AsyncGetBuilder: ...
     @overload
     def get(
-        self,
+        self: object,
         class_name: selections.SelectsWithoutTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -7156,12 +6826,12 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        self: object, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self,
+        self: object,
         class_name: selections.SelectsWithTenants[
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
@@ -7169,219 +6839,190 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def get(
-        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        self: object, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def get(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
         properties: Selection[A] | None = None,
     ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def get(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+        self: object, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
     ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
+    def get(self: object, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name,
         properties: object = None,
     ) -> Never: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, _KnownSelection]],
         class_name: _KnownName | Rough, properties: _KnownSelection | None = None,
     ) -> queries.UnknownClassOrProperty: ...
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed,
     ) -> queries.AsyncUncheckedGet[_State]: ...
     @overload
-    def get(self, class_name: Any, properties: BuiltNames[Computed] | Computed) -> AsyncGetBuilder: ...
+    def get(self: object, class_name: Any, properties: BuiltNames[Computed] | Computed) -> AsyncGetBuilder: ...
     @overload
-    def aggregate(self, class_name: Computed) -> AsyncAggregateBuilder: ...
+    def aggregate(self: entries.Resource[queries.TenantMissing, entries.OneOfSeveral], *, page: Never) -> _Page: ...
+    @overload
+    def aggregate(self: object, class_name: Computed) -> AsyncAggregateBuilder: ...
     @overload
     def aggregate(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
     ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
     @overload
     def aggregate(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+        self: object, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
     ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def aggregate(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
+    def aggregate(self: object, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
+        self: entries.Resource[
+            queries.TenantMissing,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
+        self: entries.Resource[
+            queries.TenantMissing, entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
         class_name: _Name,
     ) -> queries.AsyncAggregateByName[_Tenancy, _Name, _Metrics, _Checks]: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[queries.TenantMissing, Any, entries.Elsewhere[_Name]], class_name: _Name,
+        self: entries.Resource[queries.TenantMissing, entries.Elsewhere[_Name]], class_name: _Name,
     ) -> Never: ...
     @overload
     def aggregate(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | Rough,
     ) -> queries.UnknownClassOrProperty: ...
 
-class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedProperty(AsyncProperty, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None: ...
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None: ...
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model],
         schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
     ) -> None: ...
@@ -7392,24 +7033,18 @@ class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
 
-class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
+class AsyncCheckedSchema(AsyncSchema, entries.Resource[_State, _Page], Generic[_State, _ReadyClass, _Page]):
     property: AsyncCheckedProperty[_State, _ReadyClass, _Page]
     @overload
     async def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
     @overload
     async def create(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None: ...
     @overload
     async def create(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
@@ -7418,54 +7053,36 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
     async def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
     @overload
     async def create_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None: ...
     @overload
     async def create_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
     async def create_class(self, schema_class: BuiltDict[Computed]) -> None: ...
     @overload
     async def delete_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None: ...
     @overload
     async def delete_class(self, class_name: Computed) -> None: ...
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None: ...
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None: ...
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | Rough, config: dicts.ClassDefinition[_KnownName] | Either | Or,
     ) -> None: ...
     @overload
@@ -7476,30 +7093,21 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
     async def get(self, class_name: None = None) -> responses.Schema: ...
     @overload
     async def get(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class: ...
     @overload
     async def get(self, class_name: Computed) -> responses.Class: ...
     @overload
     async def get_class_shards(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def update_class_shard(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
@@ -7512,60 +7120,42 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
     ) -> Any | list[Any]: ...
     @overload
     async def add_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None: ...
     @overload
     async def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     async def remove_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None: ...
     @overload
     async def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     async def get_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]: ...
     @overload
     async def get_class_tenants(self, class_name: Computed) -> list[Tenant]: ...
     @overload
     async def get_class_tenant(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None: ...
     @overload
     async def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None: ...
     @overload
     async def tenant_exists(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool: ...
     @overload
     async def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool: ...
     @overload
     async def update_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: entries.Resource[queries.TenantMissing, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None: ...
     @overload

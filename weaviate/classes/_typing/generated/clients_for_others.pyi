@@ -124,10 +124,7 @@ _Where = TypeVar("_Where")
 class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -171,10 +168,7 @@ class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
         """Return the status of a backup."""
     @overload
     def restore(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -313,10 +307,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Change the settings. Settings that are not given return to their defaults."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -329,50 +320,35 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         then listed in `failed_objects` until you add it again."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str:
@@ -608,8 +584,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -617,10 +592,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -628,8 +600,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -638,8 +609,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -665,10 +635,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -679,10 +646,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         reference is then listed in `failed_references` until you add it again."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -690,10 +654,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
@@ -701,10 +662,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
@@ -772,10 +730,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         more request makes the server decide whether the object exists."""
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None, vector: VectorSource = None,
         tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -804,10 +759,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -1338,10 +1290,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
 class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
     @overload
     def get_nodes_status(
-        self: CheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedCluster[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
@@ -1366,10 +1315,7 @@ class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
 class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1383,10 +1329,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1394,10 +1337,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Add a reference."""
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -1433,10 +1373,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Add a reference."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1444,10 +1381,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1455,10 +1389,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -1494,10 +1425,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1506,10 +1434,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1518,10 +1443,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1564,10 +1486,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     reference: CheckedReference[_State, _ReadyClass, _Page]
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1582,30 +1501,21 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1614,8 +1524,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -1783,8 +1692,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -1793,10 +1701,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1805,8 +1710,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -1843,10 +1747,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -1864,10 +1765,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         {'title': 'Currents', 'words': 3}"""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1876,8 +1774,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2044,8 +1941,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -2054,10 +1950,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2066,8 +1959,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2104,10 +1996,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -2119,10 +2008,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2131,8 +2017,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2299,8 +2184,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -2309,10 +2193,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2321,8 +2202,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -3825,20 +3705,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         object raises `UnexpectedStatusCodeException`."""
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None:
@@ -3869,20 +3743,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool:
@@ -3907,10 +3775,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def validate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation:
@@ -3986,7 +3851,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -3995,7 +3860,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4004,7 +3869,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4013,7 +3878,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4022,7 +3887,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4031,7 +3896,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4040,7 +3905,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4049,7 +3914,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4060,10 +3925,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedQuery[queries.TenantMissing, Any, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed,
     ) -> queries.UncheckedGet[_State]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
@@ -4171,10 +4033,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
 class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
@@ -4187,10 +4046,7 @@ class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
         >>> client.schema.property.create("Article", {"name": "title", "dataType": ["text"]})"""
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
@@ -4213,10 +4069,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         Repeat the call to add it."""
     @overload
     def create(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
@@ -4238,10 +4091,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         True"""
     @overload
     def create_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
@@ -4250,10 +4100,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     def delete_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -4264,10 +4111,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Delete a class with all its objects. Does nothing if the class does not exist."""
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -4280,10 +4124,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         100"""
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -4300,10 +4141,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
     @overload
     def get(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class:
         """Return the definition of a class, or the whole schema."""
@@ -4312,10 +4150,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the definition of a class, or the whole schema."""
     @overload
     def get_class_shards(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
@@ -4324,10 +4159,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the shards of a class with their names and statuses."""
     @overload
     def update_class_shard(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
@@ -4346,10 +4178,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
     @overload
     def add_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
@@ -4365,10 +4194,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
     @overload
     def remove_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -4379,10 +4205,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Delete tenants with all their objects. Unknown tenants are ignored."""
     @overload
     def get_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -4391,10 +4214,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the tenants of a class."""
     @overload
     def get_class_tenant(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -4403,10 +4223,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return one tenant of a class, or None if the class has no such tenant."""
     @overload
     def tenant_exists(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -4415,10 +4232,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return True if a class has this tenant, whatever its activity status."""
     @overload
     def update_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None:
         """Set the activity status of tenants."""
@@ -4463,10 +4277,7 @@ class CheckedClient(Client[RestT_co]):
 class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -4510,10 +4321,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
         """Return the status of a backup."""
     @overload
     async def restore(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -4652,10 +4460,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Change the settings. Settings that are not given return to their defaults."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -4668,30 +4473,21 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         then listed in `failed_objects` until you add it again."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -4699,8 +4495,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -4709,8 +4504,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -4947,8 +4741,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -4956,10 +4749,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -4967,8 +4757,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -4977,8 +4766,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -5004,10 +4792,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -5018,10 +4803,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         reference is then listed in `failed_references` until you add it again."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -5029,10 +4811,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
@@ -5040,10 +4819,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
@@ -5111,10 +4887,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         more request makes the server decide whether the object exists."""
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -5144,10 +4917,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -5671,10 +5441,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
 class AsyncCheckedCluster(AsyncCluster, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def get_nodes_status(
-        self: AsyncCheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedCluster[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
@@ -5695,8 +5462,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -5706,8 +5472,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -5717,8 +5482,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
@@ -5756,8 +5520,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -5767,8 +5530,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -5778,8 +5540,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
@@ -5817,8 +5578,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
@@ -5829,8 +5589,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
@@ -5841,8 +5600,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
@@ -5886,10 +5644,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     reference: AsyncCheckedReference[_State, _ReadyClass, _Page]
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -5899,30 +5654,21 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -5931,8 +5677,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -6100,8 +5845,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6111,8 +5855,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6122,8 +5865,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -6160,10 +5902,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -6174,10 +5913,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -6186,8 +5922,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -6354,8 +6089,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6365,8 +6099,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6376,8 +6109,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -6414,10 +6146,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -6429,10 +6158,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -6441,8 +6167,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -6609,8 +6334,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6620,8 +6344,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6631,8 +6354,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -8114,20 +7836,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         object raises `UnexpectedStatusCodeException`."""
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None:
@@ -8158,20 +7874,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool:
@@ -8196,10 +7906,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def validate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation:
@@ -8270,7 +7977,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8279,7 +7986,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8288,7 +7995,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8297,7 +8004,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8306,7 +8013,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8315,7 +8022,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8324,7 +8031,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8333,7 +8040,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -8344,10 +8051,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedQuery[queries.TenantMissing, Any, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed,
     ) -> queries.AsyncUncheckedGet[_State]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
@@ -8457,10 +8161,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
 class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
@@ -8468,10 +8169,7 @@ class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
         `schema_property` is a dict, the path of a JSON file, or a URL."""
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
@@ -8494,10 +8192,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         Repeat the call to add it."""
     @overload
     async def create(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
@@ -8513,10 +8208,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         and the error names the cross-reference. To add it, create the other class and repeat the call."""
     @overload
     async def create_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
@@ -8525,10 +8217,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     async def delete_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -8539,19 +8228,13 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Delete a class with all its objects. Does nothing if the class does not exist."""
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -8568,10 +8251,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
     @overload
     async def get(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class:
         """Return the definition of a class, or the whole schema."""
@@ -8580,10 +8260,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the definition of a class, or the whole schema."""
     @overload
     async def get_class_shards(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
@@ -8592,10 +8269,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the shards of a class with their names and statuses."""
     @overload
     async def update_class_shard(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
@@ -8614,10 +8288,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
     @overload
     async def add_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
@@ -8626,10 +8297,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
     @overload
     async def remove_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -8640,10 +8308,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Delete tenants with all their objects. Unknown tenants are ignored."""
     @overload
     async def get_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -8652,10 +8317,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the tenants of a class."""
     @overload
     async def get_class_tenant(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -8664,10 +8326,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return one tenant of a class, or None if the class has no such tenant."""
     @overload
     async def tenant_exists(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -8676,10 +8335,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return True if a class has this tenant, whatever its activity status."""
     @overload
     async def update_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None:
         """Set the activity status of tenants."""

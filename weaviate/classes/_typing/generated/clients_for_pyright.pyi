@@ -125,10 +125,7 @@ _Where = TypeVar("_Where")
 class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -176,10 +173,7 @@ class CheckedBackup(Backup, Generic[_State, _ReadyClass, _Page]):
         """Return the status of a backup."""
     @overload
     def restore(
-        self: CheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -329,10 +323,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Change the settings. Settings that are not given return to their defaults."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -345,50 +336,35 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         then listed in `failed_objects` until you add it again."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
     ) -> str:
@@ -625,8 +601,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -634,10 +609,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -645,8 +617,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -655,8 +626,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -665,8 +635,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add_data_object(
         self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -674,10 +643,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -685,10 +651,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_data_object(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None | queries.ClassOrNoTenant = queries.NO_TENANT, *, _: Computed = COMPUTED,
@@ -712,10 +675,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -726,10 +686,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         reference is then listed in `failed_references` until you add it again."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -737,10 +694,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
@@ -748,10 +702,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
@@ -759,10 +710,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     def add_reference(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model,
         from_object_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
@@ -834,10 +782,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         more request makes the server decide whether the object exists."""
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None, vector: VectorSource = None,
         tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -866,10 +811,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     def import_objects(
-        self: CheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -1424,10 +1366,7 @@ class CheckedBatch(Batch, Generic[_State, _ReadyClass, _Page]):
 class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
     @overload
     def get_nodes_status(
-        self: CheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedCluster[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
@@ -1454,10 +1393,7 @@ class CheckedCluster(Cluster, Generic[_State, _ReadyClass, _Page]):
 class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1471,10 +1407,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1482,10 +1415,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Add a reference."""
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -1493,10 +1423,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Add a reference."""
     @overload
     def add(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1537,10 +1464,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Add a reference."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1548,10 +1472,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
@@ -1559,10 +1480,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -1570,10 +1488,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def delete(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         to_class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1614,10 +1529,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1626,10 +1538,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1638,10 +1547,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -1650,10 +1556,7 @@ class CheckedReference(Reference, Generic[_State, _ReadyClass, _Page]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def update(
-        self: CheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedReference[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
@@ -1699,10 +1602,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     reference: CheckedReference[_State, _ReadyClass, _Page]
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1717,30 +1617,21 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1749,8 +1640,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -1919,8 +1809,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -1929,10 +1818,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -1941,8 +1827,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -1952,8 +1837,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -1962,10 +1846,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -1973,10 +1854,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def create(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -2021,10 +1899,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -2042,10 +1917,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         {'title': 'Currents', 'words': 3}"""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2054,8 +1926,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2223,8 +2094,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -2233,10 +2103,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2245,8 +2112,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2256,8 +2122,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def update(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -2266,10 +2131,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -2277,10 +2139,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def update(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -2325,10 +2184,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -2340,10 +2196,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2352,8 +2205,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2521,8 +2373,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -2531,10 +2382,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -2543,8 +2391,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -2554,8 +2401,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
     @overload
     def replace(
         self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -2564,10 +2410,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -2575,10 +2418,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     def replace(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -4185,20 +4025,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         object raises `UnexpectedStatusCodeException`."""
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
     def delete(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None:
@@ -4237,20 +4071,14 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def exists(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool:
@@ -4283,10 +4111,7 @@ class CheckedDataObject(DataObject, Generic[_State, _ReadyClass, _Page]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def validate(
-        self: CheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation:
@@ -4367,7 +4192,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4376,7 +4201,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4385,7 +4210,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4394,7 +4219,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4403,7 +4228,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4412,7 +4237,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4421,7 +4246,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4430,7 +4255,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4439,7 +4264,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4448,7 +4273,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4457,7 +4282,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4466,7 +4291,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4475,7 +4300,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4484,7 +4309,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4493,7 +4318,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4502,7 +4327,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4511,7 +4336,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4520,7 +4345,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4529,7 +4354,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4538,7 +4363,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4547,7 +4372,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4556,7 +4381,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4565,7 +4390,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4574,7 +4399,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.GetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -4585,10 +4410,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def get(
-        self: CheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedQuery[queries.TenantMissing, Any, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> queries.UncheckedGet[_State]:
@@ -4701,10 +4523,7 @@ class CheckedQuery(Query, Generic[_State, _ReadyClass, _Page]):
 class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
@@ -4717,10 +4536,7 @@ class CheckedProperty(Property, Generic[_State, _ReadyClass, _Page]):
         >>> client.schema.property.create("Article", {"name": "title", "dataType": ["text"]})"""
     @overload
     def create(
-        self: CheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
@@ -4747,10 +4563,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         Repeat the call to add it."""
     @overload
     def create(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
@@ -4774,10 +4587,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         True"""
     @overload
     def create_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
@@ -4789,10 +4599,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     def delete_class(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -4805,10 +4612,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Delete a class with all its objects. Does nothing if the class does not exist."""
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -4821,10 +4625,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         100"""
     @overload
     def update_config(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -4847,10 +4648,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
     @overload
     def get(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class:
         """Return the definition of a class, or the whole schema."""
@@ -4861,10 +4659,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the definition of a class, or the whole schema."""
     @overload
     def get_class_shards(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
@@ -4875,10 +4670,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the shards of a class with their names and statuses."""
     @overload
     def update_class_shard(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
@@ -4899,10 +4691,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
     @overload
     def add_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
@@ -4921,10 +4710,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
     @overload
     def remove_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -4938,10 +4724,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Delete tenants with all their objects. Unknown tenants are ignored."""
     @overload
     def get_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -4952,10 +4735,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return the tenants of a class."""
     @overload
     def get_class_tenant(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -4967,10 +4747,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return one tenant of a class, or None if the class has no such tenant."""
     @overload
     def tenant_exists(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -4982,10 +4759,7 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         """Return True if a class has this tenant, whatever its activity status."""
     @overload
     def update_class_tenants(
-        self: CheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None:
         """Set the activity status of tenants."""
@@ -5033,10 +4807,7 @@ class CheckedClient(Client[RestT_co]):
 class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -5084,10 +4855,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_State, _ReadyClass, _Page]):
         """Return the status of a backup."""
     @overload
     async def restore(
-        self: AsyncCheckedBackup[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBackup[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
@@ -5237,10 +5005,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Change the settings. Settings that are not given return to their defaults."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -5253,30 +5018,21 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         then listed in `failed_objects` until you add it again."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None = None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None,
     ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel, class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -5284,8 +5040,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -5294,8 +5049,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel, class_name: _KnownName | type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -5533,8 +5287,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -5542,10 +5295,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any]],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
     ) -> str:
@@ -5553,8 +5303,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, *, tenant: str | None,
@@ -5563,8 +5312,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None,
         vector: dicts.Vectors[_KnownVector] | None, tenant: str | None,
@@ -5573,8 +5321,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def add_data_object(
         self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None,
@@ -5582,10 +5329,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -5593,10 +5337,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_data_object(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         tenant: str | None | queries.ClassOrNoTenant = queries.NO_TENANT, *, _: Computed = COMPUTED,
@@ -5620,10 +5361,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -5634,10 +5372,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         reference is then listed in `failed_references` until you add it again."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _ReadyClass,
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
@@ -5645,10 +5380,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, *, tenant: str | None,
@@ -5656,10 +5388,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None, tenant: str | None,
@@ -5667,10 +5396,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
     @overload
     async def add_reference(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any]],
         from_object_uuid: UUID | Model,
         from_object_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
@@ -5742,10 +5468,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         more request makes the server decide whether the object exists."""
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -5775,10 +5498,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     async def import_objects(
-        self: AsyncCheckedBatch[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedBatch[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
@@ -6326,10 +6046,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_State, _ReadyClass, _Page]):
 class AsyncCheckedCluster(AsyncCluster, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def get_nodes_status(
-        self: AsyncCheckedCluster[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedCluster[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
@@ -6352,8 +6069,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -6363,8 +6079,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -6374,8 +6089,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
@@ -6385,8 +6099,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def add(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
@@ -6429,8 +6142,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model] | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -6440,8 +6152,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _ReadyClass | None = None, to_class_name: _KnownName | type[Model] | None = None,
@@ -6451,8 +6162,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: _KnownName | type[Model], to_class_name: _KnownName | type[Model] | None = None,
@@ -6462,8 +6172,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def delete(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
@@ -6506,8 +6215,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
@@ -6518,8 +6226,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _ReadyClass | None = None,
@@ -6530,8 +6237,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model],
@@ -6542,8 +6248,7 @@ class AsyncCheckedReference(AsyncReference, Generic[_State, _ReadyClass, _Page])
     @overload
     async def update(
         self: AsyncCheckedReference[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, _Reference, Any, Any, Any],
         ],
         from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuids: Sequence[UUID | Model] | UUID | Model,
@@ -6590,10 +6295,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     reference: AsyncCheckedReference[_State, _ReadyClass, _Page]
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: queries.NeedsNoTenant, *, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -6603,30 +6305,21 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -6635,8 +6328,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -6805,8 +6497,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6816,8 +6507,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -6827,8 +6517,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -6838,8 +6527,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def create(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -6848,10 +6536,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -6859,10 +6544,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def create(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -6907,10 +6589,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -6921,10 +6600,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -6933,8 +6609,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -7102,8 +6777,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -7113,8 +6787,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -7124,8 +6797,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -7135,8 +6807,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def update(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -7145,10 +6816,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -7156,10 +6824,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     async def update(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -7204,10 +6869,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: Model, *, uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
@@ -7219,10 +6881,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: PydanticModel | str | PathLike[str], class_name: _ReadyClass, uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
@@ -7231,8 +6890,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, _KnownVector, Any, Any],
         ],
         data_object: PydanticModel | str | PathLike[str], class_name: _KnownName | type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -7400,8 +7058,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[queries.NeedsNoTenant], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -7411,8 +7068,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None,
@@ -7422,8 +7078,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: type[Model], uuid: UUID,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: dicts.Level | None = None, *,
@@ -7433,8 +7088,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
     @overload
     async def replace(
         self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
+            queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, _KnownProperties, Any],
         ],
         data_object: _KnownProperties, class_name: UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never],
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
@@ -7443,10 +7097,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.Ready, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.Ready, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: dicts.Vectors[_KnownVector] | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -7454,10 +7105,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Replace an object. Properties and vectors that are not given are removed."""
     @overload
     async def replace(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[Any, Any, Any, _KnownVector, Any, Any]],
         data_object: BuiltDict[Computed], class_name: _ReadyClass | type[Model] | queries.ClassOrNoTenant | None = None,
         uuid: UUID | None = None, vector: dicts.Vectors[_KnownVector] | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
@@ -9043,20 +8691,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         object raises `UnexpectedStatusCodeException`."""
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
     async def delete(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> None:
@@ -9095,20 +8737,14 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None = None, *,
         tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def exists(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         uuid: UUID | Model, class_name: _KnownName | type[Model], consistency_level: dicts.Level | None,
         tenant: str | None,
     ) -> bool:
@@ -9141,10 +8777,7 @@ class AsyncCheckedDataObject(AsyncDataObject, Generic[_State, _ReadyClass, _Page
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def validate(
-        self: AsyncCheckedDataObject[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedDataObject[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation:
@@ -9220,7 +8853,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9229,7 +8862,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9238,7 +8871,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.First[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9247,7 +8880,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9256,7 +8889,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9265,7 +8898,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Second[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9274,7 +8907,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9283,7 +8916,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9292,7 +8925,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Third[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9301,7 +8934,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9310,7 +8943,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9319,7 +8952,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fourth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9328,7 +8961,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9337,7 +8970,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9346,7 +8979,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Fifth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9355,7 +8988,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9364,7 +8997,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9373,7 +9006,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Sixth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9382,7 +9015,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9391,7 +9024,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9400,7 +9033,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Seventh[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9409,7 +9042,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, properties: NameSelection[_Selected] = ...,
+        class_name: _Name, properties: NameSelection[_Selected | dicts.Selected] = ...,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9418,7 +9051,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *properties: *tuple[_Selected | None],
+        class_name: _Name, *properties: *tuple[_Selected | dicts.Selected | None],
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9427,7 +9060,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
             queries.TenantMissing, Any,
             entries.Eighth[entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]],
         ],
-        class_name: _Name, *, properties: _Selected | None,
+        class_name: _Name, *, properties: _Selected | dicts.Selected | None,
     ) -> queries.AsyncGetByName[_Tenancy, _Name, _Row, _Checks]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
@@ -9438,10 +9071,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def get(
-        self: AsyncCheckedQuery[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedQuery[queries.TenantMissing, Any, entries.Schema[Any, _MultiTenant, Any, Any, Any, Any]],
         class_name: _MultiTenant, properties: BuiltNames[Computed] | Computed, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> queries.AsyncUncheckedGet[_State]:
@@ -9556,10 +9186,7 @@ class AsyncCheckedQuery(AsyncQuery, Generic[_State, _ReadyClass, _Page]):
 class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
@@ -9567,10 +9194,7 @@ class AsyncCheckedProperty(AsyncProperty, Generic[_State, _ReadyClass, _Page]):
         `schema_property` is a dict, the path of a JSON file, or a URL."""
     @overload
     async def create(
-        self: AsyncCheckedProperty[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedProperty[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
@@ -9597,10 +9221,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         Repeat the call to add it."""
     @overload
     async def create(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
@@ -9618,10 +9239,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         and the error names the cross-reference. To add it, create the other class and repeat the call."""
     @overload
     async def create_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
@@ -9633,10 +9251,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     async def delete_class(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -9649,19 +9264,13 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Delete a class with all its objects. Does nothing if the class does not exist."""
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.StoredDefinition,
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
     @overload
     async def update_config(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -9684,10 +9293,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
     @overload
     async def get(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.Class:
         """Return the definition of a class, or the whole schema."""
@@ -9698,10 +9304,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the definition of a class, or the whole schema."""
     @overload
     async def get_class_shards(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
@@ -9712,10 +9315,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the shards of a class with their names and statuses."""
     @overload
     async def update_class_shard(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
@@ -9736,10 +9336,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
     @overload
     async def add_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
@@ -9751,10 +9348,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
     @overload
     async def remove_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
     ) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -9768,10 +9362,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Delete tenants with all their objects. Unknown tenants are ignored."""
     @overload
     async def get_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model],
     ) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -9782,10 +9373,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return the tenants of a class."""
     @overload
     async def get_class_tenant(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -9797,10 +9385,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return one tenant of a class, or None if the class has no such tenant."""
     @overload
     async def tenant_exists(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenant: Tenant | str,
     ) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -9812,10 +9397,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         """Return True if a class has this tenant, whatever its activity status."""
     @overload
     async def update_class_tenants(
-        self: AsyncCheckedSchema[
-            queries.TenantMissing, Any,
-            entries.Schema[_KnownName, _MultiTenant, _Reference, _KnownVector, _KnownProperties, _KnownSelection],
-        ],
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
         class_name: _KnownName | type[Model], tenants: Sequence[Tenant],
     ) -> None:
         """Set the activity status of tenants."""
