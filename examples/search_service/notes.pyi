@@ -86,7 +86,6 @@ _Note_NullEnds: typing.TypeAlias = typing.Literal["body", "digest", "source", "t
 _Note_Vectors = _TypedDict_("_Note_Vectors", {"meaning": list[float]})
 
 NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
-_Note_Selected: typing.TypeAlias = NoteProperty | dicts.Selected
 _Note_Names: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
 _Note_Texts: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
 _Note_Keywords: typing.TypeAlias = typing.Literal[
@@ -223,7 +222,7 @@ _KnownProperties = _TypedDict_(
 )
 
 class _Note_Entry(
-    entries.Queried[_State, typing.Literal["Note"], _Note_Selected, NoteRow, _Note_Metrics, _Note_Checks],
+    entries.Queried[_State, typing.Literal["Note"], NoteProperty, NoteRow, _Note_Metrics, _Note_Checks],
     entries.Read[_State, typing.Literal["Note"], NoteWhere, _Note_Names, typing.Literal["meaning"], _Note_Object],
     entries.Written[_State, typing.Literal["Note"], _Note_Input, typing.Literal["meaning"]],
 ): ...

@@ -95,6 +95,9 @@ def write_programs(folder: Path) -> list[str]:
     codegen(["classes", f"--schema={folder / 'own_uuid.json'}", f"--out={folder / 'own_uuid.py'}"])
     folder.joinpath("many.json").write_text(json.dumps({"classes": [thing(number) for number in range(20)]}))
     codegen(["classes", "--client", "--strict", f"--schema={folder / 'many.json'}", f"--out={folder / 'many.py'}"])
+    wide = {"class": "Wide", "properties": [{"name": f"p{number}", "dataType": ["int"]} for number in range(501)]}
+    folder.joinpath("wide.json").write_text(json.dumps(wide))
+    codegen(["classes", "--client", f"--schema={folder / 'wide.json'}", f"--out={folder / 'wide.py'}"])
     for name in MARKED:
         shutil.copy(DATA / "typing" / name, folder)
     everyday = folder.joinpath("everyday.py").read_text()

@@ -2,6 +2,7 @@
 
 from typing import Any, assert_type
 
+import wide
 from many import AsyncTypedClient, Thing0, Thing9Row, Thing17, Thing19, Thing19Row, TypedClient
 
 from weaviate.batch import Batch
@@ -44,6 +45,12 @@ async def tenants(client: AsyncTypedClient) -> None:
         assert_type(await batch.add_data_object({"name17": "a"}, "Thing17"), str)
     await client.data_object.create({"name17": "a"}, "Thing17")  # mistake
     await client.query.get(Thing17).do()  # everywhere
+
+
+def a_schema_with_very_many_properties(client: wide.TypedClient) -> None:
+    client.data_object.create({"p500": 1}, wide.Wide)
+    client.data_object.create({"p500": 1}, "Wide")
+    client.data_object.create({"p501": 1}, "Wide")  # mistake
 
 
 def a_resource_is_the_usual_one(client: TypedClient) -> Batch:
