@@ -31,6 +31,7 @@ class Circumstances:
 
     * "same tokens NAME" after an update that changed a value, but not its tokens
     * "changed NAME" after a value was replaced or removed
+    * "empty token NAME" after a searchable text with the tokenization `field` was empty
     * "deleted NAME" after an object with a value was deleted
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
@@ -68,6 +69,15 @@ class Circumstances:
         names = self.names("GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual", "Like")
         items = {name: self.contents.properties.get(name, {}) for name in names}
         return {name for name, item in items.items() if item.get("indexSearchable") and not item["indexFilterable"]}
+
+    def reads_index_with_empty_token(self) -> bool:
+        """Return True if keywords or a filter read a searchable index that has had an empty text as a token."""
+        properties = self.contents.properties
+        names = {name for name in self.names() if not properties.get(name, {}).get("indexFilterable")}
+        search = getattr(self.call, "search", None)
+        if search and search.kind != "near_vector":
+            names.update(search.arguments.get("properties", properties))
+        return self.any_is("empty token", names)
 
     def range_index_lacks_objects(self, names: set[str]) -> bool:
         """Return True if one of these properties has only a range index, and an object has no value for it."""
@@ -227,6 +237,13 @@ KNOWN_FAULTS = [
         "OLD_WORDS: Like and ranges don't see which words an update or a delete has removed from the files",
         lambda given, server: server.since("1.30") and given.any_is("changed", given.scanned_searchable_texts()),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
+    ),
+    KnownFault(
+        "a searchable index with an empty token",
+        "a compaction takes the empty token for the end of a file, and drops all words of that file",
+        lambda given, server: server.since("1.39") and given.reads_index_with_empty_token(),
+        outcomes=("wrong, as plain is", "wrong write, as plain is"),
+        is_noted_locally=False,
     ),
     KnownFault(
         "a filter by uuids in upper case",

@@ -123,6 +123,13 @@ def terms_of(value: Any, item: Row) -> list[Any]:
     return [letters[start : start + 3] for start in range(len(letters) - 2)]
 
 
+def with_empty_token(contents: Contents) -> Iterator[str]:
+    """Yield the properties whose searchable index has an empty text as a token."""
+    for name, item in contents.properties.items():
+        if item.get("indexSearchable") and any("" in terms_of(row.get(name), item) for row in contents.rows.values()):
+            yield name
+
+
 def changed_with_same_tokens(before: Contents, after: Contents) -> Iterator[str]:
     """Yield the properties of which a value has changed while its tokens have not, as from none to "?"."""
     for name, item in after.properties.items():

@@ -16,7 +16,7 @@ from tests.search.causes import Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
 from tests.search.lowered_thresholds import LOWERED
-from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of
+from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of, with_empty_token
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -216,6 +216,8 @@ class Run:
     def _look(self) -> Contents:
         """Return the class as it is, and note what the last write has done to it."""
         contents = self._stage.contents()
+        if self._seen is not contents:
+            self._facts.update(f"empty token {name}" for name in with_empty_token(contents))
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
             for key, row in self._seen.rows.items():

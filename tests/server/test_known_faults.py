@@ -5,6 +5,7 @@ If a test fails because a new version is right, set `fixed` of that fault. Local
 
 import struct
 import sys
+import time
 import warnings
 from contextlib import nullcontext
 from uuid import uuid4
@@ -16,7 +17,7 @@ import weaviate
 from tests import servers
 from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
-from tests.search.program_parts import build_index, reload_tenant, without_definitions, write
+from tests.search.program_parts import build_index, built, reload_tenant, without_definitions, write
 from tests.servers import NEWEST
 from tests.unit.support import client_of
 from weaviate._core import server_faults as faults
@@ -602,6 +603,28 @@ def test_like_with_only_a_searchable_index_matches_old_words_in_files(server, ve
         found = client.query.get("Words", ["title"]).with_where(STARTS_WITH_S).do()["data"]["Get"]["Words"]
 
         assert found == ([{"title": "land"}] if has_fault else [])
+
+
+def test_an_empty_token_makes_a_compaction_drop_the_other_words(server):
+    codes = prop("code", "text", tokenization="field")
+    with weaviate.Client(server(NEWEST, {"PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}).url) as root:
+        root.schema.create_class({"class": "Codes", "properties": [codes], "multiTenancyConfig": {"enabled": True}})
+        root.schema.add_class_tenants("Codes", [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        search = client.query.get("Codes", ["code"]).with_bm25("sea")
+        for texts in ["", "sea"], ["land"]:
+            for text in texts:
+                client.data_object.create({"code": text}, "Codes")
+            assert built(client, search) == [{"code": "sea"}]
+            reload_tenant(root, "Codes", "shop")
+
+        give_up = time.monotonic() + 300
+        while built(client, search):
+            assert time.monotonic() < give_up, "the server keeps the word"
+            time.sleep(0.1)
+
+        by_filter = client.query.get("Codes", ["code"]).with_where(STARTS_WITH_S | {"path": ["code"]})
+        assert built(client, by_filter) == [{"code": "sea"}]
 
 
 @pytest.mark.since("1.30")
