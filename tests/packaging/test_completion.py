@@ -228,6 +228,24 @@ def test_every_editor_shows_the_usual_call_first_and_documents_each(line, first,
     assert [each["label"] for each in signatures if not each.get("documentation")] == []
 
 
+@pytest.mark.parametrize("query", ["Article", '"Article"'], ids=["class", "name"])
+@pytest.mark.parametrize("clause", ["with_where", "and_where", "with_sort", "with_ask", "with_boost", "with_group_by"])
+def test_no_signature_of_a_clause_has_a_dummy_parameter(query, clause, server, folder):
+    assert signatures_with_dummies(server, folder, f"client.query.get({query}).{clause}(") == []
+
+
+@pytest.mark.parametrize("method", ["create", "create_class"])
+def test_no_signature_for_a_new_class_has_a_dummy_parameter(method, server, folder):
+    assert signatures_with_dummies(server, folder, f"client.schema.{method}(") == []
+
+
+def signatures_with_dummies(server, folder, line):
+    shown = ask_at_the_end(server, "signatureHelp", folder / f"dummies_{line.encode().hex()}.py", line)
+    labels = [each["label"] for each in shown["signatures"]]
+    assert len(labels) > 1
+    return [label for label in labels if re.search(r"\b_+:", label)]
+
+
 @pytest.mark.parametrize("place", OFFERED | ONLY)
 def test_completions(place, server, folder):
     lines = PROGRAM.splitlines()

@@ -63,6 +63,10 @@ def _for_mypy(self_type: str, **types: str) -> Form:
     return Form(self_type, types, frozenset(MYPY))
 
 
+def _for_pyright(self_type: str, **types: str) -> Form:
+    return Form(self_type, types, frozenset(PYRIGHT))
+
+
 def _options(type_: str) -> dict[str, str]:
     return {"**options": f"Unpack[{type_}]"}
 
@@ -75,7 +79,8 @@ def _dict(query: str, name: str = "content") -> list[Form]:
     """Return the forms of a clause that takes one dict, whose type `query` reads as `_Dict`."""
     return [
         _for_mypy(query, **{name: "_Dict | Either | Or"}),
-        _computed(query, **{name: "BuiltDict[Computed]"}),
+        _for_mypy(query, **{name: "BuiltDict[Computed]"}),
+        _for_pyright(query, **{name: "ComputedDict[Computed]"}),
         _written(query, **{name: "_Dict"}),
         _for_mypy(_LENIENT, **{name: "Unpacked"}),
     ]
@@ -93,7 +98,9 @@ def _names(query: str, name: str) -> list[Form]:
     """Return the forms of a clause that takes a list of names, whose type `query` reads as `_Name`."""
     return [
         _written(query, **{name: "Sequence[_Name | Typed]"}),
-        _computed(query, **{name: "BuiltNamesOr[Computed, Typed]"}),
+        _for_mypy(query, **{name: "BuiltNamesOr[Computed, Typed]"}),
+        _for_pyright(query, **{name: "ComputedNamesOr[Computed, Typed]"}),
+        _for_pyright(query, **{name: "Sequence[_Name | Typed] | Rough"}),  # the first again, for its errors
     ]
 
 
@@ -116,9 +123,12 @@ def _where() -> list[Form]:
         _written(query, content="Typed"),
         _written(query, content="_Dict | None"),
         _for_mypy(query, content="_Dict | Either | Or"),
-        _computed(query, content="BuiltDict[Computed] | None"),
-        _computed(query, content="dicts.FilterWithOperator[Computed, _String]"),
-        _computed(_LENIENT, content="dicts.OperandsWithOperator[Computed, _String]"),
+        _for_mypy(query, content="BuiltDict[Computed] | None"),
+        _for_mypy(query, content="dicts.FilterWithOperator[Computed, _String]"),
+        _for_mypy(_LENIENT, content="dicts.OperandsWithOperator[Computed, _String]"),
+        _for_pyright(query, content="ComputedDict[Computed] | None"),
+        _for_pyright(query, content="FilterWithComputedOperator[Computed]"),
+        _for_pyright(_LENIENT, content="OperandsWithComputedOperator[Computed]"),
         _written(query, content="_Unfit"),
         _for_mypy(_LENIENT, content="Unpacked"),
     ]
@@ -129,8 +139,10 @@ def _sort() -> list[Form]:
     return [
         _written(query, content="Typed | Sequence[_Dict | Typed | dicts.ComputedSort | Untyped] | dicts.ComputedSort"),
         _for_mypy(query, content="_Dict | Either | Or"),
-        _computed(query, content="BuiltDict[Computed] | Sequence[BuiltDict[Computed] | Typed]"),
-        _computed(query, content="dicts.SortWithOrder[Computed, _String]"),
+        _for_mypy(query, content="BuiltDict[Computed] | Sequence[BuiltDict[Computed] | Typed]"),
+        _for_mypy(query, content="dicts.SortWithOrder[Computed, _String]"),
+        _for_pyright(query, content="ComputedDict[Computed] | ComputedDictsOr[Computed, Typed]"),
+        _for_pyright(query, content="SortWithComputedOrder[Computed]"),
         _written(query, content="_Dict"),
         _for_mypy(_LENIENT, content="Unpacked"),
         _for_mypy(_LENIENT, content="Sequence[Typed | dicts.ComputedOrder[str]]"),

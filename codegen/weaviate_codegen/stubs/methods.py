@@ -137,6 +137,8 @@ class Methods:
             exact = [method.typed(**{name: type_}) for type_ in types]
             if self._checker is Checker.MYPY:
                 exact.append(method.typed(class_name=f"{_KNOWN_CLASS} | Rough", **{name: f"{types[-1]} | Either | Or"}))
+            if self._checker is Checker.PYRIGHT and len(method.parameters) == 1:  # so no class name is computed
+                return [*exact[:-1], method.typed(**{name: "ComputedDict[Computed]"}), exact[-1]]
             return [*exact, *self._computed(definitions[-1], name)]
         changed = [_strict(each) for each in declared]
         if changed == declared or key == "Schema.exists":

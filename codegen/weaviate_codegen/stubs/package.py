@@ -70,6 +70,10 @@ _IMPORTS = {
         "COMPUTED Additions AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker Computed Either NameSelection NoTypo "
         "Or Rough UnknownClassOrWrongPropertiesOrNoTenant Unpacked Untyped Variable"
     ),
+    f"{_TYPING}.for_pyright": (
+        "ComputedDict ComputedDictsOr ComputedNamesOr FilterWithComputedOperator OperandsWithComputedOperator "
+        "SortWithComputedOrder"
+    ),
 }
 """The names that overloads may use, beside those of the real signatures."""
 

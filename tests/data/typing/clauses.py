@@ -19,6 +19,7 @@ def written_names_and_dicts_are_checked(client: TypedClient) -> None:
     query.and_where({"path": ["wordCount"], "operator": "Like", "valueInt": 1})  # mistake
     query.with_sort({"path": ["publishedAt"]}).with_sort([Article.title.asc(), {"path": ["wordCount"]}])
     query.with_sort({"path": ["published_at"]})  # basedpyright
+    query.with_sort([{"path": ["published_at"]}])  # basedpyright
     query.with_sort({"path": ["title"], "order": "down"})  # mistake
     query.with_near_vector({"vector": [0.1], "distance": 0.2, "targetVectors": ["body_vector"]})
     query.with_near_vector({"vector": [0.1], "distanse": 0.2})  # mistake

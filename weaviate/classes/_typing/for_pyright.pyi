@@ -1,14 +1,20 @@
 """The types of `by_checker.pyi` for pyright and basedpyright.
 
-An overload with `Computed` has the keyword `_: Computed = COMPUTED`, which no program passes. pyright solves the
-variable with one constraint for a literal and with another for a `str`, and the default fits only the latter.
+pyright solves `Computed` with one constraint for a literal and with another for a `str`. So an overload refuses a
+literal if it also gives the variable a `str`. It has two ways to do that:
+
+* A protocol, as in `ComputedDict`, takes the `str` from the result of `__repr__`. That fails for a string, because
+  pyright forgets its literal before it matches a protocol.
+* The keyword `_: Computed = COMPUTED`, which no program passes. Editors show it.
+
+An overload can't have both. After the keyword, pyright would infer the keys of a written dict as `str`.
 """
 
 # mypy: ignore-errors
 # pyright: reportInvalidTypeVarUse=false, reportIncompatibleMethodOverride=false, reportOverlappingOverload=false
 # ruff: noqa: PYI001, PYI011
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAlias, TypedDict, TypeVar, overload
 
 from typing_extensions import TypeAliasType
@@ -87,6 +93,41 @@ class WithOperator(TypedDict, Generic[_T, _U]):
 
 class WithOrder(TypedDict, Generic[_T, _U]):
     order: _T
+
+# Arguments of overloads without the keyword. pyright reports the last of the overloads that fit equally well, so one
+# for written arguments must follow.
+
+class _Printable(Protocol[_T_co]):
+    def __repr__(self) -> _T_co: ...
+
+class _Dict(_Printable[_U_co], Protocol[_T, _U_co]):
+    def keys(self) -> Iterable[_T]: ...
+    def __getitem__(self, key: _T, /) -> object: ...
+
+class _Collection(SequenceNotStr[_T_co], _Printable[_U_co], Protocol[_T_co, _U_co]): ...
+
+class _Sequence(_Printable[_U_co], Protocol[_T_co, _U_co]):
+    def __iter__(self) -> Iterator[_T_co]: ...
+    def count(self, item: Any, /) -> int: ...
+
+ComputedDict: TypeAlias = _Dict[_T, _T]
+ComputedDictsOr: TypeAlias = _Collection[Mapping[_T, object] | _U, _T]
+ComputedNamesOr: TypeAlias = _Collection[_T | _U | Literal[0], _T]
+
+# pyright solves the variables of a TypedDict on their own, so these need `Computed` itself.
+class FilterWithComputedOperator(Values, Generic[Computed]):
+    path: _Sequence[str, Computed]
+    operator: Computed
+
+class OperandsWithComputedOperator(TypedDict, Generic[Computed]):
+    operands: _Sequence[Mapping[str, object], Computed]
+    operator: Computed
+
+class SortWithComputedOrder(TypedDict, Generic[Computed]):
+    path: _Sequence[str, Computed]
+    order: Computed
+
+# Responses
 
 class Only(dict[str, Any], Generic[_Name, _T]):
     @overload

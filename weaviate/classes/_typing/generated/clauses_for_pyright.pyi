@@ -24,8 +24,14 @@ from weaviate.classes._typing.for_pyright import BuiltNamesOr
 from weaviate.classes._typing.for_pyright import ByChecker
 from weaviate.classes._typing.for_pyright import COMPUTED
 from weaviate.classes._typing.for_pyright import Computed
+from weaviate.classes._typing.for_pyright import ComputedDict
+from weaviate.classes._typing.for_pyright import ComputedDictsOr
+from weaviate.classes._typing.for_pyright import ComputedNamesOr
+from weaviate.classes._typing.for_pyright import FilterWithComputedOperator
 from weaviate.classes._typing.for_pyright import NoTypo
+from weaviate.classes._typing.for_pyright import OperandsWithComputedOperator
 from weaviate.classes._typing.for_pyright import Rough
+from weaviate.classes._typing.for_pyright import SortWithComputedOrder
 from weaviate.classes._typing.for_pyright import Untyped
 from weaviate.classes._typing.for_pyright import Variable
 from weaviate.classes.expressions import Filterable
@@ -94,21 +100,18 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
@@ -125,21 +128,18 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
@@ -418,14 +418,12 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
-        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed] | Ordering[A] | AnySort], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        content: ComputedDict[Computed] | ComputedDictsOr[Computed, Ordering[A] | AnySort],
     ) -> _Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
     @overload
     def with_sort(
-        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
     ) -> _Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
     @overload
@@ -435,10 +433,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
-    def with_ask(
-        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
@@ -451,8 +446,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         are `filter`, `numericDecay` and `propertyValue`."""
     @overload
     def with_boost(
-        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: ComputedDict[Computed],
     ) -> _Self:
         """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
     @overload
@@ -474,8 +468,13 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     @overload
     def with_group_by(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
-        properties: BuiltNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        properties: ComputedNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int,
+    ) -> _Self:
+        """Group the hits of a search by a property, and return the best hit of each group."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: Sequence[_Name | Filterable[A]] | Rough, groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the hits of a search by a property, and return the best hit of each group."""
     @overload
@@ -651,21 +650,18 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
     def with_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
@@ -676,21 +672,18 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
@@ -896,32 +889,26 @@ class GetClausesByName(GetQuery[JsonObject, str]):
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
-        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed]], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        content: ComputedDict[Computed] | ComputedDictsOr[Computed, Never],
     ) -> _Self:
         """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
     @overload
     def with_sort(
-        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: dicts.SortWithOrder[Computed, _String], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
     ) -> _Self:
         """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
     @overload
     def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
         """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
     @overload
-    def with_ask(
-        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
     def with_boost(
-        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: BuiltDict[Computed], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: ComputedDict[Computed],
     ) -> _Self:
         """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
 
@@ -938,9 +925,14 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Group the results of a search by a property."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
-        groups: int, objects_per_group: int, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
+        groups: int, objects_per_group: int,
+    ) -> _Self:
+        """Group the results of a search by a property."""
+    @overload
+    def with_group_by(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
+        groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the results of a search by a property."""
     @overload
@@ -1066,21 +1058,18 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
@@ -1097,21 +1086,18 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
@@ -1381,8 +1367,13 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
-        properties: BuiltNamesOr[Computed, Filterable[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        properties: ComputedNamesOr[Computed, Filterable[A]],
+    ) -> _Self:
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        properties: Sequence[_Name | Filterable[A]] | Rough,
     ) -> _Self:
         """Return one row for each value of a property. `row[Article.published]` is the value."""
     @overload
@@ -1415,21 +1406,18 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
     def with_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
@@ -1440,21 +1428,18 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
@@ -1652,8 +1637,12 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
     @overload
     def with_group_by_filter(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
+    ) -> _Self:
+        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+    @overload
+    def with_group_by_filter(
+        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
     ) -> _Self:
         """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
     @overload

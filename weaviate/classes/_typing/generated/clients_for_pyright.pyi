@@ -53,6 +53,7 @@ from weaviate.classes._typing.for_pyright import BuiltDict
 from weaviate.classes._typing.for_pyright import BuiltNames
 from weaviate.classes._typing.for_pyright import COMPUTED
 from weaviate.classes._typing.for_pyright import Computed
+from weaviate.classes._typing.for_pyright import ComputedDict
 from weaviate.classes._typing.for_pyright import NameSelection
 from weaviate.classes._typing.for_pyright import Rough
 from weaviate.classes._typing.for_pyright import UnknownClassOrWrongPropertiesOrNoTenant
@@ -4562,14 +4563,12 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
         Repeat the call to add it."""
     @overload
-    def create(
-        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
-        schema: dicts.SchemaDefinition[_KnownName],
-    ) -> None:
+    def create(self, schema: ComputedDict[Computed]) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
     @overload
     def create(
-        self, schema: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
+        schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
     @overload
@@ -4586,15 +4585,12 @@ class CheckedSchema(Schema, Generic[_State, _ReadyClass, _Page]):
         >>> client.schema.exists("Article")
         True"""
     @overload
-    def create_class(
-        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
-        schema_class: dicts.ClassDefinition[_KnownName],
-    ) -> None:
+    def create_class(self, schema_class: ComputedDict[Computed]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     def create_class(
-        self, schema_class: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self: CheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
+        schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
@@ -9220,14 +9216,12 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
         Repeat the call to add it."""
     @overload
-    async def create(
-        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
-        schema: dicts.SchemaDefinition[_KnownName],
-    ) -> None:
+    async def create(self, schema: ComputedDict[Computed]) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
     @overload
     async def create(
-        self, schema: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
+        schema: dicts.SchemaDefinition[_KnownName],
     ) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
     @overload
@@ -9238,15 +9232,12 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_State, _ReadyClass, _Page]):
         cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
         and the error names the cross-reference. To add it, create the other class and repeat the call."""
     @overload
-    async def create_class(
-        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
-        schema_class: dicts.ClassDefinition[_KnownName],
-    ) -> None:
+    async def create_class(self, schema_class: ComputedDict[Computed]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
     async def create_class(
-        self, schema_class: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self: AsyncCheckedSchema[queries.TenantMissing, Any, entries.Schema[_KnownName, Any, Any, Any, Any, Any]],
+        schema_class: dicts.ClassDefinition[_KnownName],
     ) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are."""
     @overload
