@@ -11,6 +11,7 @@ from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
 from tests.search.search_calls import Groups
+from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -96,12 +97,20 @@ class Circumstances:
         search = getattr(self.call, "search", None)
         return search is not None and search.uses_vectors and self.contents.definition["vectorIndexType"] == index
 
+    def rescore_limit(self) -> int:
+        return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
+
+    def exceeds_rescore_limit(self) -> bool:
+        return self.searches_vectors_in("hfresh") and len(self.call.matches(self.contents)) > self.rescore_limit()
+
     def groups_beyond_rescore_limit(self) -> bool:
-        if not (isinstance(self.call, Groups) and self.searches_vectors_in("hfresh")):
+        return isinstance(self.call, Groups) and self.exceeds_rescore_limit()
+
+    def exceeds_unknown_rescore_limit(self) -> bool:
+        """Return True if hfresh cuts off a search at a number that only the hidden class definition shows."""
+        if not (self.hides_definitions and self.exceeds_rescore_limit()):
             return False
-        return (
-            len(self.call.matches(self.contents)) > self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
-        )
+        return self.rescore_limit() != DEFAULT_RESCORE_LIMIT or self.has_shards()
 
     def searches_reloaded_graph_with_deletions(self) -> bool:
         """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
@@ -288,6 +297,11 @@ KNOWN_FAULTS = [
         "RESCORE_LIMIT: the client warns only for a search that asks for all objects",
         lambda given, server: not server.since("1.40") and given.groups_beyond_rescore_limit(),
         symptom="lacks objects",
+    ),
+    KnownFault(
+        "another rescore limit, without the definition",
+        "RESCORE_LIMIT: the client then recognizes only the default limit of one shard",
+        lambda given, server: not server.since("1.40") and given.exceeds_unknown_rescore_limit(),
     ),
     KnownFault(
         "a geo filter after deletions",
