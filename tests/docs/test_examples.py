@@ -75,7 +75,7 @@ def write_library(folder):
 
 def serve_with_stand_ins():
     models = {"vectorizer": HashingVectorizer(), "generator": echo_generator, "reranker": word_reranker}
-    return serve(grpc_port=None, env={}, **models)
+    return serve(grpc_port=None, env={"BACKUP_FILESYSTEM_PATH": "backups"}, **models)
 
 
 @pytest.fixture

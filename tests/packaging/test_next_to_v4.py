@@ -63,6 +63,19 @@ def test_the_examples_of_the_guide_to_testing(run_tests, tmp_path):
     assert "2 passed" in run_tests(cwd=tmp_path)
 
 
+@pytest.mark.usefixtures("run_tests")
+def test_the_example_with_both_clients(tmp_path):
+    page = (ROOT / "docs" / "switching" / "step-by-step-to-v4.md").read_text()
+    [code] = re.findall(r"```py\n(.*?)```", page, re.DOTALL)
+
+    with command("local") as ports:
+        port, grpc_port = ports.split()
+        code = code.replace("8080", port).replace(
+            "connect_to_local()", f"connect_to_local('localhost', {port}, {grpc_port})"
+        )
+        assert run(PYTHON, "-c", code, cwd=tmp_path) == "{'title': 'Tides'}\n"
+
+
 def test_both_clients_on_the_local_server(run_tests, tmp_path):
     with command("local", "--path", tmp_path / "library.db") as ports:
         assert "passed" in run_tests(*ON_ANY_SERVER, WEAVIATE_PORTS=ports)

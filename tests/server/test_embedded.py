@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 import httpx
@@ -10,6 +12,7 @@ import pytest
 
 import weaviate
 from tests import servers
+from tests.docs.test_examples import ROOT, blocks
 from weaviate.embedded.database import free_ports
 
 if TYPE_CHECKING:
@@ -97,3 +100,16 @@ def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: s
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
         assert httpx.get(f"{database.url}/v1/objects").status_code == 401
         assert database.api_key not in database.log.read_text()
+
+
+@pytest.mark.starts_server("1.39")
+def test_the_example_of_the_page_starts_a_private_server(tmp_path: Path, cached_release, monkeypatch) -> None:
+    options = servers.options(cached_release("1.39"), tmp_path)  # with a folder and ports of its own
+    monkeypatch.setattr(weaviate, "EmbeddedOptions", partial(replace, options))
+    [(_, code)] = blocks(ROOT / "docs" / "operations" / "embedded.md", ("python no-run",))
+
+    exec("\n".join(code), namespace := {})
+
+    with namespace["client"] as client:
+        assert client.schema.get() == {"classes": []}
+        assert httpx.get(f"{client._connection.embedded_db.url}/v1/schema").status_code == 401

@@ -3,10 +3,12 @@
 import re
 import subprocess
 import sys
+from importlib import import_module
 
 import pytest
 
 from tests.docs import projects
+from tests.docs.test_examples import ROOT, blocks, write_library
 from tests.search import modules
 from tests.servers import NEWEST
 
@@ -59,3 +61,21 @@ def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
         projects.run(projects.command_for_a_server(DOCUMENTS), tmp_path, url, OPENAI_API_KEY="")
 
     assert calls == ["generate"]
+
+
+@pytest.mark.starts_server("1.39")
+def test_the_example_for_weaviate_cloud_logs_in_with_its_key(server, tmp_path, monkeypatch):
+    keys = {"ENABLED": "true", "ALLOWED_KEYS": "secret", "USERS": "anna"}
+    settings = {f"AUTHENTICATION_APIKEY_{name}": value for name, value in keys.items()}
+    url = server("1.39", {**settings, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false"}).url
+    monkeypatch.setenv("WEAVIATE_API_KEY", "secret")
+    write_library(tmp_path)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
+    namespace = {"library": import_module("library")}
+    [(_, code)] = blocks(ROOT / "docs" / "guides" / "connecting.md", ("python no-run",))
+
+    exec(re.sub(r"https://[\w.-]+", url, "\n".join(code)), namespace)
+
+    with namespace["client"] as client:
+        assert client.schema.get() == {"classes": []}
