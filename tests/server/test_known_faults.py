@@ -273,6 +273,18 @@ def test_a_delete_spares_a_text_whose_null_state_is_stale(client, make_class, re
     assert sorted(numbers(client.query.get(name, ["n"]).do())) == kept
 
 
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+def test_a_delete_spares_an_empty_list_whose_null_state_is_stale(client, make_class):
+    name = make_class(prop("tags", "text[]"), invertedIndexConfig={"indexNullState": True})
+    for n, tags in enumerate([["?"], ["sea"], ["tide"]]):
+        client.data_object.create({"tags": tags}, name, uid(n))
+    client.data_object.update({"tags": []}, name, uid(0))
+
+    client.batch.delete_objects(name, {"path": ["tags"], "operator": "IsNull", "valueBoolean": False})
+
+    assert [each["id"] for each in client.data_object.iterate(name)] == [uid(0)]
+
+
 def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_end):
     with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
         repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _SAMPLE = 100
+_EMPTY_LIST_IN_SORT = "is []interface {}, not []string"
 _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
 
 
@@ -302,8 +303,23 @@ def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_n
     """Return the uuids of the few matches of `where` that differ from the majority in having a text or not.
 
     With `most_are_null`, return the objects that have a value for the property `name`. Otherwise return the objects
-    without a value. A sort puts those objects first. Raises `LookUpError` if there are too many to list.
+    without a value. Raises `LookUpError` if there are too many to list.
     """
+    try:
+        return (yield from _exceptions_by_sort(name, where, server, most_are_null=most_are_null))
+    except LookUpError as error:
+        # The server can't sort by a list of texts that is empty in an object.
+        if _EMPTY_LIST_IN_SORT not in str(error):
+            raise
+    number = yield from server.count(where)
+    rows = yield from server.all_rows(f"{name} {UUID}", where, number or 1)
+    if rows is None:
+        raise LookUpError(f"the server can't sort the {number:,} matches by {name}, and does not list that many")
+    return uuids_of(row for row in rows if _is_null(row[name]) != most_are_null)
+
+
+def _exceptions_by_sort(name: str, where: JsonObject, server: LookUps, *, most_are_null: bool) -> StageFlow[list[str]]:
+    """Return the uuids that `find_exceptions` describes, by a sort that puts those objects first."""
     key = sort_key(name, "desc" if most_are_null else "asc")
     definition = yield from server.definition_if_known()
     may_expire = not definition or bool(expiry_filter(definition))
