@@ -10,7 +10,7 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
-from tests.search.search_calls import Groups
+from tests.search.search_calls import Groups, SearchWalk
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
 if TYPE_CHECKING:
@@ -96,6 +96,17 @@ class Circumstances:
     def searches_vectors_in(self, index: str) -> bool:
         search = getattr(self.call, "search", None)
         return search is not None and search.uses_vectors and self.contents.definition["vectorIndexType"] == index
+
+    def groups_expired_with_others(self) -> bool:
+        """Return True if a group of a search has both expired objects and others."""
+        if not isinstance(self.call, Groups):
+            return False
+        values = {key: row.get(self.call.group) for key, row in self.call.matches(self.contents).items()}
+        of_expired = [value for key, value in values.items() if key in self.contents.expired]
+        return any(value in of_expired for key, value in values.items() if key not in self.contents.expired)
+
+    def pages_ranking_without_depth(self) -> bool:
+        return isinstance(self.call, SearchWalk) and self.call.search.kind != "near_vector"
 
     def rescore_limit(self) -> int:
         return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
@@ -336,6 +347,20 @@ KNOWN_FAULTS = [
         symptom="the call repeats objects.*, with a warning; the plain request",
     ),
     KnownFault(
+        "a group with an expired object",
+        "the server removes a whole group if its first hit has expired",
+        lambda given, _: given.groups_expired_with_others(),
+        symptom="lacks objects",
+        is_noted_locally=False,
+    ),
+    KnownFault(
+        "pages of a ranking without a depth",
+        "each page has its own ranking, and a repaired filter has other results. The client warns",
+        lambda given, _: given.pages_ranking_without_depth(),
+        outcomes=("wrong in another way than plain",),
+        symptom="^the call repeats objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
         "groups with an offset",
         "the offset skips results before they are grouped, and a repaired filter has other ones. The client warns",
         lambda given, _: isinstance(given.call, Groups) and given.call.offset > 0,
@@ -355,7 +380,7 @@ KNOWN_FAULTS = [
         "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
         lambda given, _: given.cuts_list_of_values(),
         outcomes=("wrong in another way than plain", "worse than plain"),
-        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut list)",
+        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut|does not)",
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
