@@ -153,7 +153,8 @@ class Circumstances:
         return self.call.writes and self.hides_definitions
 
     def null_index_lacks_objects(self, names: set[str]) -> bool:
-        return self.any_is("late", names) or any(name.startswith("_") for name in names)
+        is_indexed_late = self.any_is("late", names) or self.any_is("first index", names)
+        return is_indexed_late or any(name.startswith("_") for name in names)
 
     def counts_with_expiry(self) -> bool:
         settings = self.contents.definition.get("objectTtlConfig") or {}
