@@ -62,6 +62,14 @@ def test_expired_objects_do_not_end_the_search(server, api, index, expired, read
             assert len(numbers(client, up_to(client, name, 299))) == 300 - len(expired)
 
 
+@APIS
+def test_a_few_results_are_not_taken_for_all_if_most_of_the_nearest_objects_have_expired(server, api):
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, fan(300), {*range(10, 100)})
+
+        assert numbers(client, up_to(client, name, 249)) == [*range(10), *range(100, 250)]
+
+
 def test_local_mode_finds_all_objects_too():
     with weaviate.Client(":memory:") as client:
         name = create(client, fan(130), {7})

@@ -179,7 +179,7 @@ def test_other_workarounds_do_without_the_class(server, name):
 
 
 @pytest.mark.parametrize("answers", [{}, {"/schema/": answer(403)}], ids=["full key", "data-only key"])
-def test_an_ordinary_search_within_a_distance_is_one_request(server, answers):
+def test_an_ordinary_search_within_a_distance_is_sent_once_as_it_is(server, answers):
     server.answers = answers
     query = server.client().query.get("Offer", ["n"]).with_near_vector([1, 0], distance=0.5)
 

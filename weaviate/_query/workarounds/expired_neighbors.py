@@ -40,8 +40,7 @@ class ExpiredNeighbors(Workaround):
     Remedy: list the nearest objects until one is beyond the distance. If that takes more than one step, restrict the
     search to the listed objects, which have not expired. A search by text or media only gets a warning, because each
     list would cost an embedding.
-    Cost: none for 1 to 49 results, because more than half of the nearest objects have rarely expired unless all have.
-    Otherwise a cached lookup of the class definition. If the class hides expired objects, at least one more search.
+    Cost: a cached lookup of the class definition. If the class hides expired objects, at least one more search.
     Without the definition, that search is only sent for an answer that is empty or more than half of a limit.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
     """
@@ -64,8 +63,6 @@ class ExpiredNeighbors(Workaround):
             return (yield from rows_of((yield from self._restricted(request, definition))))
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
-        if rows and 2 * found < FIRST_STEP:
-            return rows
         definition = yield from self.server.definition_if_known()
         if is_embedded:
             yield from self._warn_if_cut_off(request, found, definition)
