@@ -108,6 +108,10 @@ class Circumstances:
     def pages_ranking_without_depth(self) -> bool:
         return isinstance(self.call, SearchWalk) and self.call.search.kind != "near_vector"
 
+    def counts_hybrid_with_filter(self) -> bool:
+        search = self.call.search if isinstance(self.call, Count) else None
+        return search is not None and search.kind == "hybrid" and self.call.where is not None
+
     def rescore_limit(self) -> int:
         return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
 
@@ -360,6 +364,13 @@ KNOWN_FAULTS = [
         lambda given, _: given.pages_ranking_without_depth(),
         outcomes=("wrong in another way than plain",),
         symptom="^the call repeats objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
+        "a filter in a hybrid count",
+        "HYBRID_FILTER: the keywords ignore the filter, which may be repaired, and groups may tie. The client warns",
+        lambda given, server: not server.since("1.39.1") and given.counts_hybrid_with_filter(),
+        outcomes=("wrong in another way than plain",),
+        symptom="^the call has other figures.*, with a warning; the plain request has other figures",
     ),
     KnownFault(
         "groups with an offset",
