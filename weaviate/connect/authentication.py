@@ -86,16 +86,14 @@ class ClientAuth:
         return self.login is not None or not any(name == "authorization" for name, _ in self.headers)
 
 
-def with_advice_on_credentials(response: Response, functions: GivenHeaders, *, has_login: bool) -> Response:
+def with_advice_on_credentials(refusal: Response, functions: GivenHeaders, *, has_login: bool) -> Response:
     """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key.
 
-    Other responses are returned unchanged. `functions` are the headers whose values come from functions.
+    `functions` are the headers whose values come from functions.
     """
-    if response.status_code != 401:
-        return response
     if has_login:
-        return replace(response, note=_TOKEN_REFUSED)
-    return replace(response, note=_RESULT_REFUSED) if "authorization" in dict(functions) else response
+        return replace(refusal, note=_TOKEN_REFUSED)
+    return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(functions) else refusal
 
 
 def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:

@@ -295,7 +295,11 @@ class BaseConnection:
                 raise timeout_error(outcome)
             if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
                 self.retry_policy.refund()
-                outcome = with_advice_on_credentials(outcome, self.header_functions, has_login=self.login is not None)
+                outcome = (
+                    with_advice_on_credentials(outcome, self.header_functions, has_login=self.login is not None)
+                    if outcome.status_code == 401
+                    else outcome
+                )
                 return outcome if attempt == 1 else replace(outcome, attempts=attempt)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             wait, note = self._next_wait(judged, outcome, deadline, attempt)
