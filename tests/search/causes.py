@@ -112,6 +112,14 @@ class Circumstances:
         search = self.call.search if isinstance(self.call, Count) else None
         return search is not None and search.kind == "hybrid" and self.call.where is not None
 
+    def groups_nothing_by_a_wrong_length(self) -> bool:
+        """Return True for groups of a keyword or hybrid search without matches, whose filter reads a wrong length."""
+        if not isinstance(self.call, Groups) or self.call.search.kind == "near_vector":
+            return False
+        names = self.measured()
+        is_wrong = self.any_is("first index", names) or self.any_is("late", names)
+        return (is_wrong or any(name.startswith("_") for name in names)) and not self.call.matches(self.contents)
+
     def rescore_limit(self) -> int:
         return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
 
@@ -373,6 +381,13 @@ KNOWN_FAULTS = [
         symptom="^the call has other figures.*, with a warning; the plain request has other figures",
     ),
     KnownFault(
+        "groups of a filter by a wrong length",
+        "the server's filter finds wrong objects. The plain request is right only because it never has groups",
+        lambda given, _: given.groups_nothing_by_a_wrong_length(),
+        outcomes=("worse than plain",),
+        symptom="^the call has objects that don't match",
+    ),
+    KnownFault(
         "groups with an offset",
         "the offset skips results before they are grouped, and a repaired filter has other ones. The client warns",
         lambda given, _: isinstance(given.call, Groups) and given.call.offset > 0,
@@ -392,7 +407,7 @@ KNOWN_FAULTS = [
         "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
         lambda given, _: given.cuts_list_of_values(),
         outcomes=("wrong in another way than plain", "worse than plain"),
-        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut|does not)",
+        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut|has other|does not)",
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
