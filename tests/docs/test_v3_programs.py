@@ -8,10 +8,9 @@ import sys
 from pathlib import Path
 
 import pytest
-from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.docs.test_examples import PAGES, ROOT, blocks
+from tests.docs.test_examples import PAGES, ROOT, blocks, write_library
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer
 
@@ -81,18 +80,16 @@ def folder(tmp_path_factory):
     folder = tmp_path_factory.mktemp("programs")
     for path in PROGRAMS:
         (folder / path.name).write_text(path.read_text() + MYPY_DEFAULTS)
-    schema = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
-    codegen(["classes", "--client", "--schema", str(schema), "--out", str(folder / "library.py")])
-    codegen(["classes", "--client", "--strict", "--schema", str(schema), "--out", str(folder / "strict_library.py")])
+    write_library(folder)
     (folder / "my_api.py").write_text("from weaviate_rest import AsyncRestApi as AsyncRestApi, RestApi as RestApi\n")
     (folder / "pyspark").mkdir()  # not part of the development packages
     (folder / "pyspark" / "__init__.py").touch()
     (folder / "pyspark" / "sql.py").write_text("from typing import Any\n\nSparkSession: Any = None\n")
     for page in PAGES:
-        module = "strict_library" if "classes --strict" in page.read_text() else "library"
         for line, code in programs_of(page):
-            program = code.replace("from library import", f"from {module} import")
-            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(program + MYPY_DEFAULTS)
+            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code + MYPY_DEFAULTS)
+    [service] = (code for _, code in blocks(ROOT / "docs" / "guides" / "async.md") if code[0] == "# service.py")
+    (folder / "service.py").write_text("\n".join(service))  # the guide to testing imports it
     return folder
 
 

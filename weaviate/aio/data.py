@@ -18,14 +18,14 @@ from weaviate.data.call_options import (
     ExactExportOptions,
     ExactPageOptions,
     ExactPages,
-    ExportOptions,
     FilteredBatches,
     FilteredPages,
     ListOptions,
-    PageOptions,
     ReadOptions,
     WriteOptions,
 )
+from weaviate.data.call_options import ExportOptions as ExportOptions
+from weaviate.data.call_options import PageOptions as PageOptions
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source

@@ -10,19 +10,21 @@ from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
-from weaviate.data.call_options import (  # noqa: TC001 - the stubs of 0.4.0 import ExportOptions and PageOptions from here
+from weaviate.data.call_options import (  # noqa: TC001
     ExactBatches,
     ExactExportOptions,
     ExactPageOptions,
     ExactPages,
-    ExportOptions,
     FilteredBatches,
     FilteredPages,
     ListOptions,
-    PageOptions,
     ReadOptions,
     WriteOptions,
 )
+
+# The stubs of 0.4.0 import these two from here.
+from weaviate.data.call_options import ExportOptions as ExportOptions  # noqa: PLC0414, TC001
+from weaviate.data.call_options import PageOptions as PageOptions  # noqa: PLC0414, TC001
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
