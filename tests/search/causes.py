@@ -32,6 +32,7 @@ class Circumstances:
 
     * "same tokens NAME" after an update that changed a value, but not its tokens
     * "changed NAME" after a value was replaced or removed
+    * "was empty NAME" after an update has changed an empty text
     * "empty token NAME" after a searchable text with the tokenization `field` was empty
     * "deleted NAME" after an object with a value was deleted
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
@@ -230,6 +231,14 @@ KNOWN_FAULTS = [
         "stale length or null state",
         "STALE_STATE: an update that keeps the tokens leaves both indexes as they were",
         lambda given, _: given.any_is("same tokens", given.measured() | given.names("IsNull")),
+    ),
+    KnownFault(
+        "length or null state of a text that was empty",
+        "an update that keeps the vector leaves the entries of the empty text in both indexes",
+        lambda given, server: (
+            not server.since("1.30") and given.any_is("was empty", given.measured() | given.names("IsNull"))
+        ),
+        outcomes=("wrong, as plain is", "wrong write, as plain is"),
     ),
     KnownFault(
         "a write by a stale length",

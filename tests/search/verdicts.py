@@ -223,6 +223,7 @@ class Run:
             for key, row in self._seen.rows.items():
                 now = contents.rows.get(key, {})
                 self._facts.update(f"changed {name}" for name, value in row.items() if now.get(name) != value)
+                self._facts.update(f"was empty {name}" for name, value in row.items() if value == "" and now.get(name))
                 if key not in contents.rows:
                     self._facts.update(f"deleted {name}" for name in row)
                 if key not in contents.rows or row.get("place") != contents.rows[key].get("place"):
