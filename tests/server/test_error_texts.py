@@ -27,6 +27,7 @@ PREDICATES = {
         for name in (
             *("is_name_taken", "is_not_in_schema", "is_tenant_missing", "takes_no_tenant", "is_class_missing"),
             *("has_no_index", "has_too_many_classes", "is_after_storing", "alias_in_filter", "waits_for"),
+            "sorts_by_empty_list",
         )
     },
 }
@@ -76,6 +77,18 @@ def test_errors_of_objects_classes_and_tenants(server, weaviate_server):
 def test_a_class_without_an_index(weaviate_server):
     with api(weaviate_server) as http:
         assert matching(http.get("/schema/Missing/shards")) == {"has_no_index", "waits_for"}
+
+
+@pytest.mark.since("1.39")
+def test_a_sort_by_a_list_that_is_empty_in_an_object(weaviate_server):
+    with api(weaviate_server) as http:
+        tags = {"name": "tags", "dataType": ["text[]"]}
+        name = create_class(http, properties=[tags], shardingConfig={"desiredCount": 2})
+        for value in (["sea"], []):
+            http.post("/objects", json={"class": name, "properties": {"tags": value}}).raise_for_status()
+        response = http.post("/graphql", json={"query": f'{{Get{{{name}(sort: {{path: "tags"}}) {{tags}}}}}}'})
+
+    assert matching(response) == {"sorts_by_empty_list"}
 
 
 def test_errors_of_single_items_say_nothing_about_the_others(server, weaviate_server):

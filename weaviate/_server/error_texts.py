@@ -256,6 +256,11 @@ def has_no_replicas(text: str) -> bool:
     return _has(r"(Unknown argument|Cannot query field) \W*(consistencyLevel|isConsistent)", text)
 
 
+def sorts_by_empty_list(text: str) -> bool:
+    """Return True if a sort by a list of texts failed because that list is empty in an object."""
+    return "is []interface {}, not []string" in text
+
+
 def graphql_refusal(response: Response) -> str | None:
     """Return the reason why this client can't use the GraphQL API at all, or None if the response shows no reason."""
     # A server without classes also returns 422, and /meta does not show that the API is off. So the text decides.

@@ -24,6 +24,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate._query.query_nodes import calls_models, with_selections
+from weaviate._server.error_texts import sorts_by_empty_list
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
@@ -35,7 +36,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _SAMPLE = 100
-_EMPTY_LIST_IN_SORT = "is []interface {}, not []string"
 _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
 
 
@@ -308,8 +308,7 @@ def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_n
     try:
         return (yield from _exceptions_by_sort(name, where, server, most_are_null=most_are_null))
     except LookUpError as error:
-        # The server can't sort by a list of texts that is empty in an object.
-        if _EMPTY_LIST_IN_SORT not in str(error):
+        if not sorts_by_empty_list(str(error)):
             raise
     number = yield from server.count(where)
     rows = yield from server.all_rows(f"{name} {UUID}", where, number or 1)
