@@ -438,6 +438,33 @@ def test_the_groups_of_a_hybrid_search(client, name, check, back_end):
     assert titles(query().do()) == titles(client.query.raw(query().build())) == right
 
 
+@pytest.mark.since("1.30")
+@pytest.mark.parametrize("search", ["bm25", "hybrid"])
+def test_a_field_that_only_the_hits_of_groups_select(client, make_class, check, back_end, search):
+    book = make_class(prop("title", "text"))
+    name = make_class(prop("text", "text"), prop("source", "text"), prop("book", book))
+    client.data_object.create({"title": "Tides"}, book, uid(9))
+    link = [{"beacon": f"weaviate://localhost/{book}/{uid(9)}"}]
+    for n, text in enumerate(["sea", "land"]):
+        client.data_object.create({"text": text, "source": "a", "book": link}, name, vector=[1, n])
+    query = client.query.get(name, ["source"]).with_group_by(["source"], 1, 2)
+    if search == "bm25":
+        query.with_bm25("sea").with_additional(f"group {{ hits {{ book {{ ... on {book} {{ title }} }} }} }}")
+        right = [{"book": [{"title": "Tides"}]}]
+    else:
+        query.with_hybrid("sea", vector=[1, 0]).with_additional("group { hits { text } }")
+        right = [{"text": "sea"}, {"text": "land"}]
+
+    def hits(answer):
+        (row,) = answer["data"]["Get"][name]
+        return row["_additional"]["group"]["hits"]
+
+    if "DISABLE_GRAPHQL" not in back_end.env:
+        body = {"query": query.build()}
+        check(faults.GROUP_HITS, lambda: hits(client.rest.graphql.post(body=body).to_dict()), right=right)
+    assert hits(query.do()) == hits(client.query.raw(query.build())) == right
+
+
 def test_an_aggregate_grouped_by_a_reference(client, name, check):
     client.schema.property.create(name, prop("cites", name))
     client.data_object.reference.add(uid(1), "cites", uid(2), name, name)

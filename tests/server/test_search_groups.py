@@ -78,8 +78,20 @@ def test_a_search_without_matches_has_no_groups_and_no_warning(client, names):
         )
 
 
-@pytest.mark.since("1.39")
+@pytest.mark.since("1.30")
 def test_the_groups_of_a_hybrid_search_have_the_hits_without_the_keywords(client, names):
     query = client.query.get(names[0]).with_hybrid("tides", vector=[1.0, 0.0]).with_group_by(["source"], 3, 2)
 
     assert [hit["text"] for group in groups(query.with_additional(GROUP)) for hit in group["hits"]] == TEXTS
+
+
+@pytest.mark.since("1.30")
+def test_hits_have_their_references_and_vectors_and_the_row_has_nothing_more(client, names):
+    chunk, document = names
+    query = client.query.get(chunk).with_bm25("bread").with_group_by(["source"], 1, 1)
+    hits = f"hits {{ document {{ ... on {document} {{ title }} }} _additional {{ vector }} }}"
+
+    found = rows(query.with_additional(f"group {{ {hits} }}"))
+
+    hit = {"document": [{"title": "book 2"}], "_additional": {"vector": [1, 4]}}
+    assert found == [{"_additional": {"group": {"hits": [hit]}}}]

@@ -209,6 +209,10 @@ HYBRID_GROUPS = Fault(
     "leaves the objects without the keywords out of the groups of a hybrid search over GraphQL, unless the query"
     " returns the property '{}'. Return it too."
 )
+GROUP_HITS = Fault(
+    "returns null for '{}' in hits of this grouped search over GraphQL, because the query selects that property only"
+    " in the hits. Select it outside the hits too."
+)
 GROUPS_OF_LARGE_INTS = Fault(
     "returned null for '{}', as GraphQL does for integers beyond 32 bits, so these values have no group. Store them in "
     "a number or text property, and group by that property."

@@ -9,7 +9,7 @@ import orjson
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference, properties_by_name, section
-from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.class_request import HIDDEN, Workaround, rows_of
 from weaviate._query.conditions import by_uuids, listed
 from weaviate._query.distance_searches import UUID, selecting
 from weaviate._query.look_ups import LookUpError
@@ -61,8 +61,8 @@ class KeywordGroups(Workaround):
     Symptom: the server forms no groups, or fails if the hits select the cross-reference that they are grouped by.
     Remedy: search without groups for only the uuids and that property, group the results in the client, and read the
     hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
-    Over GraphQL, a hybrid search also loses the results of its vector part unless the query selects the property, so
-    the client selects it (`server_faults.HYBRID_GROUPS`).
+    Over GraphQL, the server's own groups depend on what the query selects outside the hits. So the client selects the
+    grouping property there (`server_faults.HYBRID_GROUPS`), and the fields of the hits (`server_faults.GROUP_HITS`).
     Cost: one lookup of the class definition, one of the permission to follow a cross-reference, and usually a second
     request. Both lookups are cached.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid_group_by.go#L145-L169
@@ -86,6 +86,7 @@ class KeywordGroups(Workaround):
             property_ = properties_by_name(definition).get(name)
             if property_ and _can_group(request, property_):
                 return (yield from self._group_in_client(request, property_))
+            request = _selecting_fields_of_hits(request)
             if "hybrid" in request.arguments and request.arguments["hybrid"].get("alpha") != 0:
                 request = request.selecting((yield from self.server.selectable([name])))
         rows = yield from rows_of(request)
@@ -158,6 +159,29 @@ def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
     return has_plain_values and not calls_models(request.given)
 
 
+def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
+    """Return a request whose rows also select the properties and the vector that its hits select."""
+    properties, vectors = _fields_of_hits(_class_field(request))
+    missing = {field.name: field for field in properties if not request.key_of(field.name)}
+    if vectors:
+        missing[_ADDITIONAL.name] = selecting(_ADDITIONAL, vectors)
+    hidden = [node_of(replace(field, key=HIDDEN + name)) for name, field in missing.items()]
+    return replace(request, hidden=(*request.hidden, *hidden)) if hidden else request
+
+
+def _class_field(request: ClassRequest) -> SelectedField:
+    (query,) = selected_fields(query_document(request.given), {}, None).fields
+    return query
+
+
+def _fields_of_hits(query: SelectedField) -> tuple[list[SelectedField], list[SelectedField]]:
+    """Return the fields of a query's hits that the server must read from the objects: (properties, vectors)."""
+    hit_fields = _below(query.fields, "_additional", "group", "hits")
+    properties = [field for field in hit_fields if field.name not in {"__typename", "_additional"}]
+    vectors = [field for field in _below(hit_fields, "_additional") if field.name == "vector"]
+    return properties, vectors
+
+
 def _group_names(value: Any) -> list[str]:
     """Return the names of the groups that a result with this value belongs to."""
     return [_group_name(each) for each in listed(value) if each is not None]
@@ -176,16 +200,13 @@ class _GroupRows:
     """Builds the rows of a grouped search with the fields that a request selects. `name` is the grouping property."""
 
     def __init__(self, request: ClassRequest, name: str) -> None:
-        (query,) = selected_fields(query_document(request.given), {}, None).fields
-        self._query = replace(query, arguments={})
+        self._query = replace(_class_field(request), arguments={})
         self._name = name
         self._type = f"{request.class_name}AdditionalGroup"
-        self._hit_fields = _below(query.fields, "_additional", "group", "hits")
 
     def hits_query(self) -> SelectedField | None:
         """Return the query that reads the hits, without arguments, or None if they select only what is known."""
-        properties = [field for field in self._hit_fields if field.name not in {"__typename", "_additional"}]
-        vectors = [field for field in _below(self._hit_fields, "_additional") if field.name == "vector"]
+        properties, vectors = _fields_of_hits(self._query)
         if not properties and not vectors:
             return None
         return selecting(self._query, [*properties, selecting(_ADDITIONAL, [UUID, *vectors])])

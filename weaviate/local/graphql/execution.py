@@ -230,7 +230,8 @@ def get_results(
         raise Refusal(lacking("featureProjection"))
 
     selected = list(_selected_below(info, info.field_nodes))
-    returned = ReturnedNames(selected_names(info, info.field_nodes), {node.name.value for node in selected})
+    hits = [node for node in selected if node.name.value == "hits"]
+    returned = ReturnedNames(selected_names(info, info.field_nodes), selected_names(info, hits))
 
     def check_references(rows: Sequence[Row]) -> None:
         if arguments.get("tenant"):

@@ -96,7 +96,7 @@ class SearchCall:
         arguments = {**self.arguments, **page, "sort": sort, "groupBy": group_by}
         search = ObjectSearch(self.server, self.collection, arguments, selected)
         names = self.returned_fields({}).values.keys()
-        results = search.results(ReturnedNames(in_row=names, anywhere=names))
+        results = search.results(ReturnedNames(in_row=names))
         self.too_far = search.too_far
         return results
 

@@ -8,6 +8,7 @@ from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference
 from weaviate._query.workarounds.search_groups import is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.expiry import has_expired
@@ -44,8 +45,8 @@ class ReturnedNames:
     """The names of the fields that a query returns. Some bugs of the server depend on them."""
 
     in_row: AbstractSet[str]
-    anywhere: AbstractSet[str]
-    """The names in the row, and those in the hits of its group."""
+    in_hits: AbstractSet[str] = frozenset()
+    """The names in the hits of the row's group."""
 
 
 class ObjectSearch:
@@ -102,7 +103,8 @@ class ObjectSearch:
         kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
         name = settings["deleteOn"]
         is_search = self.near is not None or any(map(self.arguments.get, ("where", "bm25", "hybrid")))
-        if len(kept) < len(results) and is_search and name in self.collection.properties.keys() - returned.anywhere:
+        left_out = self.collection.properties.keys() - returned.in_row - returned.in_hits
+        if len(kept) < len(results) and is_search and name in left_out:
             self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
 
@@ -111,7 +113,7 @@ class ObjectSearch:
         if self.near is not None:
             return self.near_results(self.near)
         if self.arguments.get("bm25") is not None:
-            return self.keyword_results(self.arguments["bm25"])
+            return self.keyword_results(self.arguments["bm25"], returned)
         if self.arguments.get("hybrid") is not None:
             return self.hybrid_results(self.arguments["hybrid"], returned)
         rows = self.listing()
@@ -199,7 +201,9 @@ class ObjectSearch:
             del rows[: self.offset]
         return self.merged(rows)
 
-    def keyword_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.RowGroup]:
+    def keyword_results(
+        self, argument: Mapping[str, Any], returned: ReturnedNames
+    ) -> Sequence[Row | grouping.RowGroup]:
         """Search by keywords."""
         if not argument.get("query"):
             raise Refusal("bm25 needs a query")
@@ -208,12 +212,14 @@ class ObjectSearch:
         limit = self.limit()
         ranking = self.ranking(argument["query"], argument, argument.get("searchOperator"))
         found = self.cut(self.ranked(ranking, self.offset + limit))[self.offset :]
-        return self.grouped(
-            [
-                self.document_row(document, score=score, explain=partial(ranking.explained, document))
-                for document, score in found
-            ]
-        )
+        rows = [
+            self.document_row(document, score=score, explain=partial(ranking.explained, document))
+            for document, score in found
+        ]
+        results = self.grouped(rows)
+        if self.arguments.get("groupBy") is not None:
+            self.note_group_faults(results, frozenset(), returned)
+        return results
 
     def hybrid_results(self, argument: Mapping[str, Any], returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
         """Run a hybrid search."""
@@ -262,22 +268,30 @@ class ObjectSearch:
         if self.arguments.get("groupBy") is None:
             return rows
         groups = self.grouped(rows)
-        self.note_lost_hits(groups, vector_only.keys(), returned)
+        self.note_group_faults(groups, vector_only.keys(), returned)
         return groups
 
-    def note_lost_hits(
-        self, groups: Sequence[Row | grouping.RowGroup], vector_only: AbstractSet[int], returned: ReturnedNames
+    def note_group_faults(
+        self, results: Sequence[Row | grouping.RowGroup], vector_only: AbstractSet[int], returned: ReturnedNames
     ) -> None:
-        """Record a warning if the server bug `HYBRID_GROUPS` would change the groups of a hybrid search.
+        """Record warnings if `HYBRID_GROUPS` or `GROUP_HITS` would change the groups of a keyword or hybrid search.
 
         `vector_only` has the documents that lack the keywords.
         """
-        hits = (hit for group in groups if isinstance(group, grouping.RowGroup) for hit in group.hits)
-        if any(hit.stored.document in vector_only for hit in hits):
-            (name,) = sequence(self.arguments["groupBy"]["path"])
-            # For other properties, `KEYWORD_GROUPS` is the warning, and returning them does not help.
-            if name not in returned.in_row and is_grouped_by_server(self.collection.properties[name]):
-                self.server.store.faults.append(server_faults.HYBRID_GROUPS.about(name))
+        groups = [each for each in results if isinstance(each, grouping.RowGroup)]
+        properties = self.collection.properties
+        # For other properties, `KEYWORD_GROUPS` is the warning, and returning them does not help.
+        if not groups or not is_grouped_by_server(properties[groups[0].name]):
+            return
+        hits = [hit.stored for group in groups for hit in group.hits]
+        without_keywords = [hit for hit in hits if hit.document in vector_only]
+        if without_keywords and groups[0].name not in returned.in_row:
+            self.server.store.faults.append(server_faults.HYBRID_GROUPS.about(groups[0].name))
+        only_in_hits = returned.in_hits - returned.in_row - {groups[0].name}
+        for name in sorted(properties.keys() & only_in_hits):
+            affected = hits if is_reference(properties[name]) else without_keywords
+            if any(name in hit.properties for hit in affected):
+                self.server.store.faults.append(server_faults.GROUP_HITS.about(name))
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
         """Prepare a keyword search."""
