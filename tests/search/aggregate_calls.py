@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from tests.search.calls import Call
+from tests.search.plain_answers import set_problem
+from tests.search.program_parts import uid
 from tests.search.search_calls import Nearby
 
 if TYPE_CHECKING:
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
 
 DEFAULT_OCCURRENCES = 5
 DEFAULT_GROUPS = 100
+CUT_LIST = "has a cut list of values"
+WARNINGS_OF_CUT_LISTS = ("largest groups of an aggregate", "each shard counts only its own most frequent values")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,6 +45,21 @@ class Count(Call):
         if self.search and self.search.kind == "near_vector":
             return Nearby(where=self.where, search=self.search, way="plain")
         return super().listing(contents)
+
+    def plain_hides_objects(self, contents: Contents) -> bool:
+        return True  # an object too many and a missing one give the right count
+
+    def plain_search(self, contents: Contents) -> Call | None:
+        if not self.search or self.search.kind != "hybrid":
+            return None
+        return Counted(where=self.where, search=self.search, most_groups=contents.maximum_results)
+
+    def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
+        return self._figures_problem(result, [contents.rows[key] for key in _counted_uuids(found)])
+
+    def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
+        """Each request keeps others of the equally frequent values, so no plain request can repeat a cut list."""
+        return problem.startswith(CUT_LIST) and any(part in text for part in WARNINGS_OF_CUT_LISTS for text in warned)
 
     def simpler(self) -> Iterator[Call]:
         yield from super().simpler()
@@ -97,6 +116,21 @@ class Count(Call):
         return None
 
 
+@dataclass(frozen=True, kw_only=True)
+class Counted(Count):
+    """A plain aggregate with one group for each object. It shows which objects the server counts."""
+
+    way: str = "plain"
+    group: str | None = "n"
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        return set_problem(_counted_uuids(result), self.matches(before), before)
+
+
+def _counted_uuids(groups: list[Row]) -> list[str]:
+    return [uid(int(group["groupedBy"]["value"])) for group in groups]
+
+
 def _values(rows: list[Row], name: str) -> list[Any]:
     return [row[name] for row in rows if name in row]
 
@@ -108,5 +142,5 @@ def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | N
         return None
     limit = most or DEFAULT_GROUPS
     is_cut = len(wanted) > limit and len(counts) >= limit and Counter(counts) <= wanted
-    problem = "has a cut list of values" if is_cut else "has other figures"
+    problem = CUT_LIST if is_cut else "has other figures"
     return f"{problem}: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"

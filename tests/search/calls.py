@@ -30,6 +30,8 @@ class Call:
     where: Row | None = None
     way: str = "built"
     """The function of `program_parts.py` that sends a query."""
+    sent_where: Row | None = None
+    """A filter that a query sends in place of `where`. The result is still checked against `where`."""
     writes: ClassVar[bool] = False
 
     def code(self, contents: Contents) -> str:
@@ -54,6 +56,22 @@ class Call:
         """Return the same call without workarounds, or None if there is none."""
         return replace(self, way="plain")
 
+    def plain_hides_objects(self, contents: Contents) -> bool:
+        """Return True if the plain request does not show which objects it found, so that it can be right by chance."""
+        return False
+
+    def plain_search(self, contents: Contents) -> Call | None:
+        """Return a plain request that lists what the call's search finds, if servers get such a search wrong."""
+        return None
+
+    def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
+        """Say what is wrong with a result if `found`, the result of `plain_search`, is taken for right."""
+        raise NotImplementedError
+
+    def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
+        """Return True if a problem differs from one request to the next, and a warning names just that problem."""
+        return False
+
     def simpler(self) -> Iterator[Call]:
         """Yield the same call with less in it."""
         for where in _simpler_filters(self.where):
@@ -64,7 +82,7 @@ class Call:
     def _query(self, start: str, where: str | None = None) -> str:
         lines = [f"query = client.query.{start}"]
         if where or self.where:
-            lines.append(f"query.with_where({where or self.where})")
+            lines.append(f"query.with_where({where or self.sent_where or self.where})")
         lines.append("if TENANT:\n    query.with_tenant(TENANT)")
         return "\n".join(lines)
 

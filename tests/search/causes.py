@@ -10,7 +10,7 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
-from tests.search.search_calls import Groups, SearchWalk
+from tests.search.search_calls import Groups
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
 if TYPE_CHECKING:
@@ -106,21 +106,6 @@ class Circumstances:
         of_expired = [value for key, value in values.items() if key in self.contents.expired]
         return any(value in of_expired for key, value in values.items() if key not in self.contents.expired)
 
-    def pages_ranking_without_depth(self) -> bool:
-        return isinstance(self.call, SearchWalk) and self.call.search.kind != "near_vector"
-
-    def counts_hybrid_with_filter(self) -> bool:
-        search = self.call.search if isinstance(self.call, Count) else None
-        return search is not None and search.kind == "hybrid" and self.call.where is not None
-
-    def groups_nothing_by_a_wrong_length(self) -> bool:
-        """Return True for groups of a keyword or hybrid search without matches, whose filter reads a wrong length."""
-        if not isinstance(self.call, Groups) or self.call.search.kind == "near_vector":
-            return False
-        names = self.measured()
-        is_wrong = self.any_is("first index", names) or self.any_is("late", names)
-        return (is_wrong or any(name.startswith("_") for name in names)) and not self.call.matches(self.contents)
-
     def rescore_limit(self) -> int:
         return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
 
@@ -172,18 +157,6 @@ class Circumstances:
     def counts_with_expiry(self) -> bool:
         settings = self.contents.definition.get("objectTtlConfig") or {}
         return isinstance(self.call, Count) and bool(settings.get("filterExpiredObjects"))
-
-    def has_expired_in_area(self) -> bool:
-        areas = [each for each in conditions(self.call.where) if each["operator"] == "WithinGeoRange"]
-        return any(self.contents.expired & self.contents.matches(area).keys() for area in areas)
-
-    def cuts_list_of_values(self) -> bool:
-        """Return True for groups or frequent texts of which a shard may return only some."""
-        call = self.call
-        if not isinstance(call, Count):
-            return False
-        has_too_many_groups = call.group == "n" and not call.most_groups and len(call.matches(self.contents)) > 100
-        return has_too_many_groups or (self.has_shards() and bool(call.frequent or call.most_groups))
 
     def has_shards(self) -> bool:
         return (self.contents.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
@@ -374,49 +347,6 @@ KNOWN_FAULTS = [
         lambda given, _: given.groups_expired_with_others(),
         symptom="lacks objects",
         is_noted_locally=False,
-    ),
-    KnownFault(
-        "pages of a ranking without a depth",
-        "each page has its own ranking, and a repaired filter has other results. The client warns",
-        lambda given, _: given.pages_ranking_without_depth(),
-        outcomes=("wrong in another way than plain",),
-        symptom="^the call repeats objects.*, with a warning; the plain request",
-    ),
-    KnownFault(
-        "a filter in a hybrid count",
-        "HYBRID_FILTER: the keywords ignore the filter, which may be repaired, and groups may tie. The client warns",
-        lambda given, server: not server.since("1.39.1") and given.counts_hybrid_with_filter(),
-        outcomes=("wrong in another way than plain",),
-        symptom="^the call has other figures.*, with a warning; the plain request has other figures",
-    ),
-    KnownFault(
-        "groups of a filter by a wrong length",
-        "the server's filter finds wrong objects. The plain request is right only because it never has groups",
-        lambda given, _: given.groups_nothing_by_a_wrong_length(),
-        outcomes=("worse than plain",),
-        symptom="^the call has objects that don't match",
-    ),
-    KnownFault(
-        "groups with an offset",
-        "the offset skips results before they are grouped, and a repaired filter has other ones. The client warns",
-        lambda given, _: isinstance(given.call, Groups) and given.call.offset > 0,
-        outcomes=("wrong in another way than plain",),
-        symptom="^the call lacks objects.*, with a warning; the plain request",
-    ),
-    KnownFault(
-        "a geo count with expired objects",
-        "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
-        lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),
-        outcomes=("wrong, as plain is", "worse than plain"),
-        symptom="the call has (other figures|a cut list)",
-        is_noted_locally=False,
-    ),
-    KnownFault(
-        "ties where a list of values is cut",
-        "COUNTS_OF_SHARDS, GROUP_LIMIT: each request keeps others of the equally frequent values. The client warns",
-        lambda given, _: given.cuts_list_of_values(),
-        outcomes=("wrong in another way than plain", "worse than plain"),
-        symptom="^the call has a cut list of values.*with a warning; the plain request (is right|has a cut|has other|does not)",
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from tests.search.calls import Call, Delete, Export, Iterate, Update
 from tests.search.drawn_classes import WORDS, draw_value
-from tests.search.plain_answers import value_of
+from tests.search.plain_answers import filter_for, value_of
 
 if TYPE_CHECKING:
     from tests.search.drawn_calls import Filters
@@ -37,8 +37,7 @@ def by_numbers(where: Row, contents: Contents) -> Row:
     if not is_text or where["operator"] not in OPERATORS:
         return where
     rows = contents.rows.values()
-    numbers = [row["n"] for row in rows if is_exact_match(where["operator"], row.get(name), value_of(where))]
-    return {"path": ["n"], "operator": "ContainsAny", "valueIntArray": [-1, *numbers]}
+    return filter_for(row for row in rows if is_exact_match(where["operator"], row.get(name), value_of(where)))
 
 
 @dataclass(frozen=True, kw_only=True)

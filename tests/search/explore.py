@@ -11,7 +11,7 @@
     python -m tests.search.explore --record
 
 It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
-calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.py`, `verdicts.py`):
+calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.py`, `verdicts.py`, `blame.py`):
 
 * Where the plain request is right, the client is, and an old client answers as a new one does.
 * Where it is wrong, the client gets no other objects wrong.
@@ -51,7 +51,7 @@ from tests.search.comparison import Server, difference
 from tests.search.drawn_classes import LOCAL_VERSION, Abilities
 from tests.search.findings import Exploration
 from tests.search.queries import queries
-from tests.search.verdicts import settings_of
+from tests.search.stage import settings_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from tests.search.drawn_classes import PAST
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
 Row: TypeAlias = dict[str, Any]
 Sort: TypeAlias = tuple[tuple[str, str], ...]
@@ -150,6 +150,11 @@ def conditions(where: Row | None) -> Iterator[Row]:
         yield where
     for operand in where.get("operands", ()):
         yield from conditions(operand)
+
+
+def filter_for(rows: Iterable[Row]) -> Row:
+    """Return a filter for just these rows, which no bug of a server affects."""
+    return {"path": ["n"], "operator": "ContainsAny", "valueIntArray": [-1, *(row["n"] for row in rows)]}
 
 
 def name_of(condition: Row) -> str:

@@ -96,6 +96,12 @@ class SearchWalk(SearchCall):
     pages: int
     autocut: int | None = None
 
+    def plain_search(self, contents: Contents) -> Call | None:
+        return self.plain(contents)
+
+    def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
+        return None if result == found else "has other pages"
+
     def code(self, contents: Contents) -> str:
         limit = len(self.matches(contents)) // self.pages + 1
         autocut = f".with_autocut({self.autocut})" if self.autocut else ""
@@ -136,15 +142,31 @@ class Groups(SearchCall):
     group: str
     offset: int = 0
 
+    def plain_hides_objects(self, contents: Contents) -> bool:
+        """Servers group a keyword or hybrid search only by strings, and otherwise return nothing."""
+        (data_type,) = contents.properties[self.group]["dataType"]
+        return self.search.kind != "near_vector" and data_type not in ("date", "text")
+
+    def plain_search(self, contents: Contents) -> Call | None:
+        kind = Ungrouped if self.plain_hides_objects(contents) else Groups
+        returned = (self.group,) if kind is Ungrouped or self.search.kind == "hybrid" else ()  # see HYBRID_GROUPS
+        return kind(**vars(self) | {"way": "plain", "returned": returned})
+
+    def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
+        return self._groups_problem(result, self._found(found, contents), contents)
+
     def code(self, contents: Contents) -> str:
         room = _room_for_all(contents) - self.offset
         query = (
             f"query{self.search.code()}.with_group_by([{self.group!r}], {room}, {room}).with_limit({room})"
-            f".with_additional('group {{ count hits {{ {self.group} _additional {{ id }} }} }}')"
+            f".with_additional('group {{ count hits {{ {' '.join(self._in_hits())} _additional {{ id }} }} }}')"
         )
         if self.offset:
             query += f".with_offset({self.offset})"
         return f"{self._start(contents)}result = [row['_additional']['group'] for row in {self.way}(client, {query})]"
+
+    def _in_hits(self) -> list[str]:
+        return sorted({"n", self.group})
 
     def _grouped(self, uuids: Any, contents: Contents) -> list[str]:
         """Return the uuids without those of the objects that need no group."""
@@ -157,7 +179,10 @@ class Groups(SearchCall):
         return set(self._found(result, before)) ^ set(self._grouped(self.matches(before), before))
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
-        matches = {key: before.rows[key] for key in self._grouped(self.matches(before), before)}
+        return self._groups_problem(result, self._grouped(self.matches(before), before), before)
+
+    def _groups_problem(self, result: Any, wanted: list[str], before: Contents) -> str | None:
+        matches = {key: before.rows[key] for key in wanted}
         if problem := set_problem(self._found(result, before), matches, before):
             return problem
         seen = set()
@@ -168,8 +193,26 @@ class Groups(SearchCall):
                 return f"has other groups: one has {numbers_of(keys, before)}, with the values {sorted(values)}"
             if group["count"] != len(group["hits"]):
                 return f"has another count: {group['count']} for {len(group['hits'])} hits"
+            for key, hit in zip(uuids_of(group["hits"]), group["hits"], strict=True):
+                if any(hit[name] != before.rows[key].get(name) for name in self._in_hits()):
+                    return f"has another hit: {hit}"
             seen |= values
         return None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Ungrouped(Groups):
+    """The search of `Groups` without its groups. The result is one group with all hits."""
+
+    def code(self, contents: Contents) -> str:
+        query = f"query{self.search.code()}.with_limit({_room_for_all(contents) - self.offset})"
+        if self.offset:
+            query += f".with_offset({self.offset})"
+        return f"{self._start(contents)}result = [{{'hits': {self.way}(client, {query})}}]"
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        matches = {key: before.rows[key] for key in self._grouped(self.matches(before), before)}
+        return set_problem(self._found(result, before), matches, before)
 
 
 def _room_for_all(contents: Contents) -> int:

@@ -8,12 +8,13 @@ import pytest
 from weaviate_rest import definitions, settings
 
 from tests.search import program_parts
+from tests.search.blame import OTHERWISE_WRONG
 from tests.search.calls import Iterate, Page
 from tests.search.causes import warns_of_count_below_plain
 from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, Abilities, draw_class
 from tests.search.findings import Exploration
 from tests.search.histories import CREATE, Case, Step
-from tests.search.verdicts import OTHERWISE_WRONG, Run
+from tests.search.verdicts import Run
 from tests.servers import NEWEST
 
 

@@ -1,0 +1,111 @@
+"""Decide by plain requests whether a wrong answer is the fault of the server or of the client."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tests.search.calls import PlainDryRun, uuids_of
+from tests.search.plain_answers import filter_for
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from tests.search.calls import Call
+    from tests.search.plain_answers import Contents, Row
+    from tests.search.stage import Answer, Stage
+
+WORSE = "worse than plain"
+WRONG = "wrong, as plain is"
+OTHERWISE_WRONG = "wrong in another way than plain"
+
+LEFT_OUT = "was left out of a request"
+"""A part of the warning about a skipped workaround. The other workarounds may then shift which objects are wrong."""
+
+
+def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
+    """Return the outcome of a read that is not right, and a text that explains it."""
+    if ours.problem and call.is_announced(ours.problem, ours.warned):
+        return "warned", f"the call {ours}"
+    contents = stage.contents()
+    plain = stage.plain_answer(call.plain(contents))
+    listed = stage.answer(call.listing(contents), stage.other)
+    if plain and plain.is_right and call.plain_hides_objects(contents) and not ours.error:
+        shown = [listed, stage.plain_answer(call.plain_search(contents))]
+        plain = next((each for each in shown if each and each.problem), plain)
+    disputed = listed.wrong_objects.union(plain.wrong_objects if plain else ())
+    is_same = (
+        bool(plain and plain.result == ours.result)
+        or is_explained(call, ours, _misjudged(stage, call, ours, disputed), contents, contents)
+        or _is_explained_by_search(stage, call, ours, listed)
+    )
+    return outcome_of(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
+
+
+def _misjudged(stage: Stage, call: Call, ours: Answer, disputed: frozenset[str]) -> list[frozenset[str]]:
+    """Return the sets of objects that the server may have misjudged for a call. Plain requests misjudge `disputed`."""
+    contents = stage.contents()
+    choices = [disputed]
+    if disputed:
+        # A workaround may put some of these objects right. A page or a count does not show which.
+        remaining = stage.answer(replace(call.listing(contents), way="built")).wrong_objects
+        choices += [disputed & ours.wrong_objects, disputed & remaining]
+    if call.where and contents.expired:
+        expired = _misjudged_expired(stage, call.where)
+        choices += [each | expired for each in choices]
+    return list(dict.fromkeys(choices))
+
+
+def _misjudged_expired(stage: Stage, where: Row) -> set[str]:
+    """Return the expired objects that the server's filter gets wrong. They count, and take places on pages."""
+    contents = stage.contents()
+    listed = stage.answer(PlainDryRun(where=where), stage.other)
+    if listed.error:
+        return set()
+    return (set(uuids_of(listed.result)) ^ contents.matches(where).keys()) & contents.expired
+
+
+def is_explained(
+    call: Call, answer: Answer, choices: Iterable[frozenset[str]], before: Contents, after: Contents
+) -> bool:
+    """Return True if an answer would be right if the server misjudged just one of these sets of objects."""
+    if answer.error:
+        return False
+    problems = (call.problem(answer.result, replace(before, misjudged=each), after) for each in choices if each)
+    return any(not problem or call.is_announced(problem, answer.warned) for problem in problems)
+
+
+def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, listed: Answer) -> bool:
+    """Return True if the plain search finds the same objects once its filter is as right as that of the client.
+
+    A search that the server gets wrong has other wrong objects after a workaround has repaired its filter.
+    """
+    contents = stage.contents()
+    search = call.plain_search(contents)
+    if search is None or ours.error:
+        return False
+    for misjudged in _misjudged(stage, call, ours, listed.wrong_objects):
+        matches = replace(contents, misjudged=misjudged).matches(call.where)
+        found = stage.answer(replace(search, sent_where=filter_for(matches.values())), stage.other)
+        problem = found.error or call.problem_given(ours.result, found.result, contents)
+        if not problem or call.is_announced(problem, ours.warned):
+            return True
+    return False
+
+
+def outcome_of(ours: Answer, plain: Answer | None, *, is_same: bool) -> str:
+    """Return the outcome of an answer that is not right.
+
+    `is_same` is True if plain requests get all of its wrong objects wrong too. Without that, only `LEFT_OUT` excuses.
+    """
+    if plain and plain.is_right:
+        return WORSE
+    if ours.error:
+        is_deliberate = not ours.error.startswith(_CRASHES)
+        return "refused" if is_deliberate else WORSE
+    if not is_same and not any(LEFT_OUT in text for text in ours.warned):
+        return OTHERWISE_WRONG
+    return "warned" if ours.warned else WRONG
+
+
+_CRASHES = ("AssertionError", "AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError")

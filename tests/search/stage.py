@@ -1,0 +1,135 @@
+"""Run the steps and calls of a drawn program, and read what its class holds."""
+
+from __future__ import annotations
+
+import warnings
+from contextlib import nullcontext, redirect_stdout, suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+import weaviate
+from tests.search import program_parts
+from tests.search.calls import Call
+from tests.search.histories import Step
+from tests.search.lowered_thresholds import LOWERED
+from tests.search.plain_answers import Contents
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from tests.search.drawn_classes import Abilities
+    from tests.search.histories import Case
+    from tests.search.plain_answers import Row
+
+SLOW = "Slow query"
+"""The beginning of the warning about a slow workaround, which excuses no wrong answer."""
+
+
+def settings_of(server: Abilities) -> dict[str, str]:
+    """Return the environment of a server."""
+    return {
+        "ASYNC_INDEXING": str(server.async_indexing).lower(),
+        "DISTRIBUTED_TASKS_SCHEDULER_TICK_INTERVAL_SECONDS": "1",
+        "OBJECTS_TTL_DELETE_SCHEDULE": "@every 8760h",
+        "PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1",  # servers sort in another way once they have files
+        "QUERY_MAXIMUM_RESULTS": str(server.maximum_results),
+        "RUNTIME_REINDEX_ENABLED": "true",
+    }
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a call returned or raised, and what is wrong with it."""
+
+    result: Any
+    error: str | None
+    problem: str | None
+    warned: frozenset[str]
+    """The warnings that say that the result may be wrong."""
+    wrong_objects: frozenset[str]
+
+    @property
+    def is_right(self) -> bool:
+        return not self.error and not self.problem
+
+    def __str__(self) -> str:
+        text = f"raises {self.error:.250}" if self.error else self.problem or "is right"
+        return f"{text}, with a warning" if self.warned else text
+
+
+class Stage:
+    """The variables of a drawn program on a server, or on local mode if there is no URL."""
+
+    def __init__(self, url: str | None, case: Case, server: Abilities) -> None:
+        self.url = url
+        self.server = server
+        self.name = f"Case{case.seed}"
+        self.query_api = case.query_api
+        self.thresholds = LOWERED if case.has_low_thresholds else {}
+        self.hides_definitions = case.hides_definitions
+        self.client = self.connect()
+        self.other = weaviate.Client(url) if url else self.client
+        self.variables = vars(program_parts) | {"weaviate": weaviate, "NAME": self.name, "other": self.other}
+        if url is None:  # local mode builds no index in place
+            self.variables["build_index"] = program_parts.add_index
+        self._contents: Contents | None = None
+
+    def connect(self) -> weaviate.Client:
+        if self.url:
+            return weaviate.Client(self.url, additional_config=weaviate.Config(query_api=self.query_api))
+        return weaviate.Client(":memory:", production_schema=True)
+
+    def close(self) -> None:
+        with self.client, self.other, suppress(WeaviateBaseError):
+            self.other.schema.delete_class(self.name)
+
+    def change(self, step: Step) -> None:
+        self._contents = None
+        with warnings.catch_warnings(action="ignore"):
+            self._execute(step.code(), self.client)
+
+    def _execute(self, code: str, client: weaviate.Client) -> Any:
+        self.variables |= {"client": client, "result": None}
+        hidden = program_parts.without_definitions() if self.hides_definitions else nullcontext()
+        with program_parts.lowered(self.thresholds), hidden, redirect_stdout(None):  # batches print their failures
+            exec(code, self.variables)
+        return self.variables["result"]
+
+    def answer(self, call: Call, client: weaviate.Client | None = None) -> Answer:
+        before = self.contents()
+        result = error = None
+        with warnings.catch_warnings(record=True, action="always") as caught:
+            try:
+                result = self._execute(call.code(before), client or self.client)
+            except Exception as raised:
+                error = f"{type(raised).__name__}: {raised}"
+        if call.writes:
+            self._contents = None
+        texts = (str(each.message) for each in caught if issubclass(each.category, UserWarning))
+        warned = frozenset(text for text in texts if not text.startswith(SLOW))
+        problem = None if error else call.problem(result, before, self.contents())
+        wrong = call.wrong_objects(result, before, self.contents()) - before.expired if problem else ()
+        return Answer(result, error, problem, warned, frozenset(wrong))
+
+    def plain_answer(self, call: Call | None) -> Answer | None:
+        """Answer a call without workarounds, if there is one, by the second client."""
+        return call and self.answer(call, self.other)
+
+    def contents(self) -> Contents:
+        if self._contents is None:
+            definition = self.other.rest.schema.objects_get(self.name).to_dict()
+            tenant = self.variables["TENANT"]
+            neighbors = self._list("neighbor") if tenant else {}
+            self._contents = Contents(definition, self._list(tenant), neighbors, self.server.maximum_results)
+        return self._contents
+
+    def _list(self, tenant: str | None) -> dict[str, Row]:
+        rows: dict[str, Row] = {}
+        options = {"class_": self.name, "limit": min(self.server.maximum_results, 1000)}
+        if tenant:
+            options["tenant"] = tenant
+        while objects := self.other.rest.objects.list(**options).to_dict().get("objects"):
+            for item in objects:
+                key = item["id"].lower()
+                rows[key] = item["properties"] | {"_id": key, "_creationTimeUnix": str(item["creationTimeUnix"])}
+            options["after"] = key
+        return rows
