@@ -100,7 +100,10 @@ class SearchWalk(SearchCall):
         return self.plain(contents)
 
     def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
-        return None if result == found else "has other pages"
+        def living(rows: list[Row]) -> list[Row]:
+            return [row for row in rows if row["_additional"]["id"] not in contents.expired]
+
+        return None if living(result) == living(found) else "has other pages"
 
     def code(self, contents: Contents) -> str:
         limit = len(self.matches(contents)) // self.pages + 1
@@ -143,14 +146,15 @@ class Groups(SearchCall):
     offset: int = 0
 
     def plain_hides_objects(self, contents: Contents) -> bool:
-        """Servers group a keyword or hybrid search only by strings, and otherwise return nothing."""
-        (data_type,) = contents.properties[self.group]["dataType"]
-        return self.search.kind != "near_vector" and data_type not in ("date", "text")
+        return self.search.kind == "hybrid" or not self._is_grouped_by_server(contents)  # see HYBRID_GROUPS
 
     def plain_search(self, contents: Contents) -> Call | None:
-        kind = Ungrouped if self.plain_hides_objects(contents) else Groups
-        returned = (self.group,) if kind is Ungrouped or self.search.kind == "hybrid" else ()  # see HYBRID_GROUPS
+        kind = Groups if self._is_grouped_by_server(contents) else Ungrouped
+        returned = () if self.search.kind == "near_vector" else tuple(self._in_hits())
         return kind(**vars(self) | {"way": "plain", "returned": returned})
+
+    def _is_grouped_by_server(self, contents: Contents) -> bool:
+        return self.search.kind == "near_vector" or contents.properties[self.group]["dataType"] in (["date"], ["text"])
 
     def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
         return self._groups_problem(result, self._found(found, contents), contents)
