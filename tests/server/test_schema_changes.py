@@ -410,3 +410,16 @@ def test_a_first_index_of_a_number_needs_no_index_for_length(server):
         client.data_object.create({}, "FirstNumber")
         client.schema.delete_class("FirstNumber")
     assert [change.takes for change in plan.classes[0].changes] == ["call"]
+
+
+@pytest.mark.since("1.39")
+def test_the_vector_default_becomes_the_unnamed_one_while_a_named_one_is_added(client, make_class):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    name = make_class({"name": "text", "dataType": ["text"]}, vectorConfig={"default": own})
+    uuid = client.data_object.create({"text": "tides"}, name, vector={"default": [1.0, 2.0]})
+
+    client.schema.apply({"class": name, "vectorizer": "none", "vectorConfig": {"heading": own}}, alias=False)
+
+    stored = client.data_object.get_by_id(uuid, class_name=name, with_vector=True)
+    assert client.schema.get(name)["vectorConfig"].keys() == {"heading"}
+    assert (stored["vector"], stored.get("vectors")) == ([1.0, 2.0], None)

@@ -57,6 +57,8 @@ def successors(wanted: WantedClass, name: str, old: Collection[str], new: Collec
         return renamed
     taken = {wanted.renames.get(vector_path(each)) for each in old}
     added = [each for each in new if each not in old and vector_path(each) not in taken]
+    if name == DEFAULT_VECTOR and UNNAMED in added:  # a class can't have both
+        return [UNNAMED]
     if name != UNNAMED:
         return added if added == [UNNAMED] and len(old) == 1 else [name]
     return [DEFAULT_VECTOR] if DEFAULT_VECTOR in added else added or [name]
