@@ -41,14 +41,31 @@ WRITES = {
 
 @pytest.mark.parametrize("write", WRITES)
 def test_a_write(client, chunk, write):
+    error = ValueError if write in ("import", "update rows") else weaviate.WeaviateBaseError  # lists are checked first
     for wrong in VECTOR, {"contnet": VECTOR}:
-        with pytest.raises(weaviate.WeaviateBaseError, match=re.escape('vector={"name": ...}')) as caught:
+        with pytest.raises(error, match=re.escape('vector={"name": ...}')) as caught:
             WRITES[write](client, chunk, wrong)
         assert NAMES in str(caught.value)
 
     WRITES[write](client, chunk, {"content": VECTOR})
 
     assert {"content": VECTOR} in [item["vectors"] for item in client.data_object.iterate(chunk, include=["vector"])]
+
+
+@pytest.mark.parametrize(
+    ("vectors", "problem"),
+    [
+        ([VECTOR, VECTOR], "has no unnamed vector"),
+        ({"contnet": [VECTOR, VECTOR]}, "has no vector named 'contnet'"),
+        ({"content": [VECTOR, [1.0]]}, "vector['content'][0] has 2 and vector['content'][1] has 1"),
+    ],
+)
+def test_an_import_of_unfit_vectors_changes_nothing(client, chunk, vectors, problem):
+    with pytest.raises(ValueError, match=re.escape(problem)):
+        client.batch.import_objects([{"source": "a"}, {"source": "b"}], chunk, vector=vectors)
+
+    assert [item["name"] for item in client.schema.get(chunk)["properties"]] == ["text"]
+    assert [item["id"] for item in client.data_object.iterate(chunk)] == [UUID]
 
 
 SEARCHES = {

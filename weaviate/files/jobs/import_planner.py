@@ -246,6 +246,7 @@ class ImportPlanner:
         Nothing is created in a dry run, or in an update whose rows must fail if they have an unknown property.
         """
         plan = destination.plan
+        plan.request.given_vectors.check_names(plan.definition or {})
         for note in notes_of(plan):
             self.say(note)
         plan.is_hidden = plan.definition is None and destination.may_have_objects

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import type_name
-from weaviate._core.definitions import UNNAMED
-from weaviate._core.hints import did_you_mean
+from weaviate._core.arguments import DEFAULT_VECTOR, type_name
+from weaviate._core.definitions import UNNAMED, vectors_by_name
+from weaviate._core.hints import describe_vectors, did_you_mean
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -60,6 +60,23 @@ class GivenVectors:
             return vectors[UNNAMED]
         return {name: vector for name, vector in vectors.items() if vector is not None} or None
 
+    def check_names(self, definition: JsonObject) -> None:
+        """Raise `ValueError` if a class lacks one of the vectors.
+
+        The server would reject the rows too, but only after auto-schema has added their properties.
+        """
+        known = vectors_by_name(definition).keys()
+        accepted = {*known, DEFAULT_VECTOR}
+        if len(known) == 1 or DEFAULT_VECTOR in known:
+            accepted.add(UNNAMED)
+        unknown = [name for name, vector in self.first().items() if vector is not None and name not in accepted]
+        if known and unknown:
+            lacking = f"vector named {unknown[0]!r}" if unknown[0] else "unnamed vector"
+            raise ValueError(
+                f"{definition['class']} has no {lacking}. "
+                f'In vector={{"name": ...}}, use the names that the class has. {describe_vectors(definition)}'
+            )
+
     def check_count(self, rows: int, *, is_complete: bool = True) -> None:
         """Raise `ValueError` unless there is one vector for each row. Without `is_complete`, more rows may follow."""
         if self.by_name and (rows > self.count or (is_complete and rows < self.count)):
@@ -90,7 +107,20 @@ def _indexable(vectors: Any, name: str) -> Any:
             f"{name} must have one vector for each row, but its first item is {items[0]!r:.80}. "
             "For a single row, put its vector into a list"
         )
+    if len(getattr(items, "shape", ())) < 2:
+        _check_dimensions(items, name)
     return items
+
+
+def _check_dimensions(vectors: Iterable[Any], name: str) -> None:
+    """Raise `ValueError` if vectors differ in length. Multi-vectors and dicts of named vectors are not checked."""
+    first_rows: dict[int, int] = {}
+    for row, vector in enumerate(vectors):
+        if _has_items(vector) and len(vector) not in first_rows and isinstance(next(iter(vector), None), Number):
+            first_rows[len(vector)] = row
+        if len(first_rows) > 1:
+            found = " and ".join(f"{name}[{first}] has {length:,}" for length, first in first_rows.items())
+            raise ValueError(f"all vectors must have the same dimensions, but {found}. Use one model for all rows")
 
 
 def _has_items(value: Any) -> bool:
