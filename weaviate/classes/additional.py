@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import ListExpression
     from weaviate.classes.property_paths import Step
     from weaviate.classes.record import Origin
-    from weaviate.classes.relations import Path
+    from weaviate.classes.relations import Path, ReferenceExpression
     from weaviate.types import JsonObject
 
 V = TypeVar("V", bound=str)
@@ -331,9 +331,16 @@ class Group(Generic[M]):
         self._data = data
         self._model = model
 
-    def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T:
-        """Return the value that this group was grouped by, in the property's type: `group[Article.word_count]`."""
-        return cast("T", group_value(property_, self._data.get("groupedBy")))
+    @overload
+    def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T: ...
+    @overload
+    def __getitem__(self, property_: ReferenceExpression[M, Any]) -> str: ...
+    def __getitem__(self, property_: Selectable[M]) -> Any:
+        """Return the value that this group was grouped by, in the property's type: `group[Article.word_count]`.
+
+        For a cross-reference, return the beacon of the referenced object.
+        """
+        return group_value(property_, self._data.get("groupedBy"))
 
     @property
     def value(self) -> str:

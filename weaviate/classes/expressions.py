@@ -432,5 +432,5 @@ def group_value(property_: Selectable[Any], group: JsonObject | None) -> Any:
         return value == "true"
     if property_._filter_key == "valueInt":
         return int(Decimal(value))  # large ones have an exponent
-    decode = None if property_._property is None else property_._property.codec.decode
-    return value if decode is None else decode(value)
+    codec = getattr(property_._property, "codec", None)  # a cross-reference has none, and its value is a beacon
+    return value if codec is None or codec.decode is None else codec.decode(value)

@@ -17,7 +17,7 @@ from weaviate.classes.group_rows import best_hit_selection, with_best_hit
 from weaviate.classes.implied_uuids import places_without_uuid, uuid_selection, with_uuids_aside
 from weaviate.classes.property_paths import Selectable, own_name
 from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
-from weaviate.classes.relations import Path
+from weaviate.classes.relations import Path, ReferenceExpression
 from weaviate.classes.result_classes import ResultReader, result_reader
 from weaviate.classes.typed_conditions import Condition, Ordering
 from weaviate.exceptions import QueryAttributeError, QueryValueError
@@ -422,6 +422,8 @@ class Aggregated(Generic[A]):
     def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
     @overload
     def __getitem__(self, metric: Comparable[A, T] | ListExpression[A, T]) -> T: ...
+    @overload
+    def __getitem__(self, metric: ReferenceExpression[A, Any]) -> str: ...
     def __getitem__(self, metric: Metric[A, Any] | Selectable[A]) -> Any:
         """Return the value of a metric, or None if no object has a value. Raises `KeyError` if it was not selected.
 

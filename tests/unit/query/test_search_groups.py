@@ -150,3 +150,14 @@ def test_a_typed_group_becomes_an_object_of_a_result_class(library):
     hits = query.with_group_by([Article.has_authors], 5, 1).into(Hit).do()
 
     assert hits == [Hit(uid(0), "Tides"), Hit(uid(2), "The lowest neap tides")]
+
+
+def test_the_value_of_a_group_by_a_reference_is_its_beacon(library):
+    query = library.query.get(Article, [Article.has_authors, Article.additional.group(Article.title)])
+    counts = library.query.aggregate(Article).with_group_by_filter([Article.has_authors]).with_meta_count()
+
+    rows = query.with_bm25("tides").with_group_by([Article.has_authors], 5, 1).do()
+
+    beacons = [f"weaviate://localhost/Author/{row.has_authors[0].uuid}" for row in rows]
+    assert [row.additional.group[Article.has_authors] for row in rows] == beacons
+    assert [row[Article.has_authors] for row in counts.do()] == beacons
