@@ -119,6 +119,11 @@ class Warnings:
         "More objects may be within the distance than the server returns: {} at most, its setting "
         "QUERY_MAXIMUM_RESULTS. Lower the distance, or divide the objects by a filter.",
     )
+    groups_without_targets = _Warning(
+        UserWarning,
+        "The search has results but no groups, because their cross-reference '{}' is empty or leads to deleted "
+        "objects. Add the cross-references, or group by another property.",
+    )
     depth_cut_off = _Warning(
         UserWarning,
         "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the limit of its "

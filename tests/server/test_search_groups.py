@@ -95,3 +95,41 @@ def test_hits_have_their_references_and_vectors_and_the_row_has_nothing_more(cli
 
     hit = {"document": [{"title": "book 2"}], "_additional": {"vector": [1, 4]}}
     assert found == [{"_additional": {"group": {"hits": [hit]}}}]
+
+
+@pytest.mark.since("1.30")
+def test_hits_may_select_more_of_a_reference_than_the_row(client, names):
+    chunk, document = names
+    query = client.query.get(chunk, [f"document {{ ... on {document} {{ title }} }}"]).with_bm25("bread")
+    hits = f"hits {{ document {{ ... on {document} {{ _additional {{ creationTimeUnix }} }} }} }}"
+    created = client.data_object.get_by_id(uid(102), class_name=document)["creationTimeUnix"]
+
+    (group,) = groups(query.with_group_by(["source"], 1, 1).with_additional(f"group {{ {hits} }}"))
+
+    assert group["hits"] == [{"document": [{"_additional": {"creationTimeUnix": str(created)}}]}]
+
+
+@pytest.mark.parametrize(
+    "selection",
+    [
+        "wrong _additional { group { count } }",
+        "_additional { group { wrong } }",
+        "_additional { group { groupedBy { wrong } } }",
+        "_additional { group { hits { wrong } } }",
+        "_additional { group { hits { _additional { wrong } } } }",
+    ],
+)
+def test_an_unknown_field_is_an_error_also_if_the_client_forms_the_groups(client, names, selection):
+    arguments = 'bm25: {query: "tides"} groupBy: {path: ["document"] groups: 5 objectsPerGroup: 1}'
+
+    answer = client.query.raw(f"{{ Get {{ {names[0]}({arguments}) {{ {selection} }} }} }}")
+
+    assert "wrong" in answer["errors"][0]["message"]
+
+
+def test_results_whose_documents_were_all_deleted_warn(client, names):
+    chunk, document = names
+    client.data_object.delete(uid(102), document)
+
+    with pytest.warns(UserWarning, match="'document' is empty or leads to deleted objects"):
+        assert rows(client.query.get(chunk, ["text"]).with_bm25("bread").with_group_by(["document"], 3, 2)) == []

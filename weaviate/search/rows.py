@@ -203,7 +203,7 @@ _GEO_AND_PHONE_FIELDS = frozenset(
 """The subfields of geo coordinates and phone numbers. A message can request these two types only as a whole."""
 
 _TYPES = {"geoValue": "GeoCoordinatesObj", "phoneValue": "PhoneNumberObj"}
-_GROUP_FIELDS = frozenset({"__typename", "count", "groupedBy", "hits", "id", "maxDistance", "minDistance"})
+GROUP_FIELDS = frozenset({"__typename", "count", "groupedBy", "hits", "id", "maxDistance", "minDistance"})
 
 
 class ClassSelection:
@@ -409,7 +409,7 @@ class GroupSelection:
     def __init__(self, field: SelectedField, class_name: str, path: list[str]) -> None:
         self._fields = field.fields
         for item in self._fields:
-            if item.name not in _GROUP_FIELDS:
+            if item.name not in GROUP_FIELDS:
                 raise QueryTypeError(f"_additional.group has no field {item.name!r}")
         self._type = f"{class_name}AdditionalGroup"
         self._path = path

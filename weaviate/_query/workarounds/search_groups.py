@@ -14,10 +14,13 @@ from weaviate._query.conditions import by_uuids, listed
 from weaviate._query.distance_searches import UUID, selecting
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models, with_selections
-from weaviate.gql.document import query_document
+from weaviate.exceptions import QueryValueError
+from weaviate.gql.document import query_document, selections
 from weaviate.gql.searches import SCORED_SEARCHES
 from weaviate.gql.selection import parse_selection
-from weaviate.search.fields import SelectedField, node_of, select, select_from, selected_fields
+from weaviate.search.fields import SelectedField, Selection, merged, node_of, select, select_from, selected_fields
+from weaviate.search.rows import GROUP_FIELDS
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -31,6 +34,12 @@ T = TypeVar("T")
 _ADDITIONAL = SelectedField("_additional", "_additional", {}, None)
 _STORED_AS_STRINGS = frozenset({"blob", "blobHash", "date", "string", "text", "uuid"})
 _SCALARS = frozenset({"boolean", "int", "number"})
+_GROUP_NAMES = {
+    ("_additional", "group"): GROUP_FIELDS,
+    ("_additional", "group", "groupedBy"): {"__typename", "path", "value"},
+    ("_additional", "group", "hits", "_additional"): {"__typename", "distance", "id", "vector"},
+}
+"""The fields that the client fills in its own groups, by their place in a query."""
 
 
 def is_grouped_by_server(property_: Mapping[str, Any]) -> bool:
@@ -124,12 +133,17 @@ class KeywordGroups(Workaround):
             fragments = (f"... on {target} {{ __typename _additional {{ id }} }}" for target in property_["dataType"])
             selection = f"{name} {{ {' '.join(fragments)} }}"
             yield from self.server.check_permission(selection)  # the plain request does not read the targets
-        search = with_selections(request.given, parse_selection(f"{selection} _additional {{ id }}"))
+        # Unknown names are sent too, so that they fail as they do in any other query.
+        unknown = _unknown_fields(_class_field(request), (yield from self.server.definition()))
+        nodes = [*parse_selection(f"{selection} _additional {{ id }}"), *map(node_of, unknown)]
+        search = with_selections(request.given, nodes)
         results = yield from rows_of(replace(request, given=search).changed(groupBy=None))
         if property_["dataType"][0] in {"int", "int[]"} and not self.server.connection.apis.has_search_messages:
             values = [value for row in results for value in listed(row.get(name))]
             if None in values or (results and not values and property_["dataType"] == ["int"]):
                 server_faults.GROUPS_OF_LARGE_INTS.warn(name)
+        if is_reference(property_) and results and not any(row.get(name) for row in results):
+            Warnings.groups_without_targets(name)
         return results
 
     def _group_in_client(self, request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
@@ -161,12 +175,29 @@ def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
 
 def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
     """Return a request whose rows also select the properties and the vector that its hits select."""
-    properties, vectors = _fields_of_hits(_class_field(request))
-    missing = {field.name: field for field in properties if not request.key_of(field.name)}
+    query = _class_field(request)
+    properties, vectors = _fields_of_hits(query)
+    names = {field.name for field in properties if field.selection or not request.key_of(field.name)}
+    wanted = [field for field in (*properties, *query.fields) if field.name in names]
     if vectors:
-        missing[_ADDITIONAL.name] = selecting(_ADDITIONAL, vectors)
-    hidden = [node_of(replace(field, key=HIDDEN + name)) for name, field in missing.items()]
-    return replace(request, hidden=(*request.hidden, *hidden)) if hidden else request
+        wanted.append(selecting(_ADDITIONAL, vectors))
+    if not wanted:
+        return request
+    # The server follows only the first selection of a cross-reference. So that one gets the subfields of all.
+    try:
+        hidden = merged([Selection(tuple(replace(field, key=HIDDEN + field.name) for field in wanted))])
+    except QueryValueError as error:
+        raise LookUpError(str(error)) from None
+    nodes = [*map(node_of, hidden.fields), *selections(request.given)]
+    return replace(request, given=with_selections(request.given, nodes))
+
+
+def _unknown_fields(query: SelectedField, definition: JsonObject) -> list[SelectedField]:
+    """Return the fields of a query with a name that the class or its groups lack, such as a misspelled property."""
+    known = {*properties_by_name(definition), "__typename"}
+    if all(field.name in names for path, names in _GROUP_NAMES.items() for field in _below(query.fields, *path)):
+        known.add(_ADDITIONAL.name)
+    return [field for field in query.fields if field.name not in known]
 
 
 def _class_field(request: ClassRequest) -> SelectedField:
