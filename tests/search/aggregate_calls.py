@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from tests.search.calls import Call
+from tests.search.calls import Call, uuids_of
 from tests.search.plain_answers import set_problem
 from tests.search.program_parts import uid
 from tests.search.search_calls import Nearby
@@ -50,12 +50,15 @@ class Count(Call):
         return True  # an object too many and a missing one give the right count
 
     def plain_search(self, contents: Contents) -> Call | None:
-        if not self.search or self.search.kind != "hybrid":
+        if not self.search or self.search.kind == "near_vector":
             return None
+        if self.search.kind == "bm25":
+            return Nearby(where=self.where, search=self.search, way="plain")
         return Counted(where=self.where, search=self.search, most_groups=contents.maximum_results)
 
     def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
-        return self._figures_problem(result, [contents.rows[key] for key in _counted_uuids(found)])
+        uuids = uuids_of(found) if self.search.kind == "bm25" else _counted_uuids(found)
+        return self._figures_problem(result, [contents.rows[key] for key in uuids], contents)
 
     def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
         """Each request keeps others of the equally frequent values, so no plain request can repeat a cut list."""
@@ -94,13 +97,13 @@ class Count(Call):
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         rows = list(self.matches(before).values())
         living = [row for row in rows if row["_id"] not in before.expired]
-        problem = self._figures_problem(result, rows)
-        return problem and self._figures_problem(result, living) and problem
+        problem = self._figures_problem(result, rows, before)
+        return problem and self._figures_problem(result, living, before) and problem
 
-    def _figures_problem(self, result: Any, rows: list[Row]) -> str | None:
+    def _figures_problem(self, result: Any, rows: list[Row], contents: Contents) -> str | None:
         if self.group:
             counts = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
-            return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups)
+            return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups, contents)
         (figures,) = result
         got = [figures["meta"]["count"]]
         wanted = [len(rows)]
@@ -112,7 +115,7 @@ class Count(Call):
             return f"has other figures: {got}, not {wanted}"
         if self.frequent:
             counts = {each["value"]: each["occurs"] for each in figures[self.frequent]["topOccurrences"] or ()}
-            return _largest_problem(counts, Counter(_values(rows, self.frequent)), DEFAULT_OCCURRENCES)
+            return _largest_problem(counts, Counter(_values(rows, self.frequent)), DEFAULT_OCCURRENCES, contents)
         return None
 
 
@@ -135,12 +138,19 @@ def _values(rows: list[Row], name: str) -> list[Any]:
     return [row[name] for row in rows if name in row]
 
 
-def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None) -> str | None:
+def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None, contents: Contents) -> str | None:
     """Say what is wrong with the counts of the `most` frequent values. Among equal counts, any values may be chosen."""
-    largest = [count for _, count in wanted.most_common(most)]
-    if counts.items() <= wanted.items() and sorted(counts.values(), reverse=True)[:most] == largest:
+    if _has_largest(counts, wanted, most):
         return None
     limit = most or DEFAULT_GROUPS
-    is_cut = len(wanted) > limit and len(counts) >= limit and Counter(counts) <= wanted
+    if contents.has_shards:  # each shard cuts its own list, so counts may be too low
+        is_cut = len(wanted) > limit and len(counts) >= limit and Counter(counts) <= wanted
+    else:
+        is_cut = _has_largest(counts, wanted, limit)
     problem = CUT_LIST if is_cut else "has other figures"
     return f"{problem}: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"
+
+
+def _has_largest(counts: dict[Any, int], wanted: Counter[Any], most: int | None) -> bool:
+    largest = [count for _, count in wanted.most_common(most)]
+    return counts.items() <= wanted.items() and sorted(counts.values(), reverse=True)[:most] == largest

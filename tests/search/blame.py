@@ -28,7 +28,7 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
     if ours.problem and call.is_announced(ours.problem, ours.warned):
         return "warned", f"the call {ours}"
     contents = stage.contents()
-    plain = stage.plain_answer(call.plain(contents))
+    plain = stage.plain_answer(call.plain(contents) if _lacks_workaround(ours) else call.best_plain(contents))
     listed = stage.answer(call.listing(contents), stage.other)
     if plain and plain.is_right and call.plain_hides_objects(contents) and not ours.error:
         shown = [listed, stage.plain_answer(call.plain_search(contents))]
@@ -93,6 +93,10 @@ def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, listed: Answ
     return False
 
 
+def _lacks_workaround(answer: Answer) -> bool:
+    return any(LEFT_OUT in text for text in answer.warned)
+
+
 def outcome_of(ours: Answer, plain: Answer | None, *, is_same: bool) -> str:
     """Return the outcome of an answer that is not right.
 
@@ -103,7 +107,7 @@ def outcome_of(ours: Answer, plain: Answer | None, *, is_same: bool) -> str:
     if ours.error:
         is_deliberate = not ours.error.startswith(_CRASHES)
         return "refused" if is_deliberate else WORSE
-    if not is_same and not any(LEFT_OUT in text for text in ours.warned):
+    if not is_same and not _lacks_workaround(ours):
         return OTHERWISE_WRONG
     return "warned" if ours.warned else WRONG
 

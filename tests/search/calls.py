@@ -56,6 +56,10 @@ class Call:
         """Return the same call without workarounds, or None if there is none."""
         return replace(self, way="plain")
 
+    def best_plain(self, contents: Contents) -> Call | None:
+        """Return the plain request that comes closest to the right result. A workaround must do as well."""
+        return self.plain(contents)
+
     def plain_hides_objects(self, contents: Contents) -> bool:
         """Return True if the plain request does not show which objects it found, so that it can be right by chance."""
         return False

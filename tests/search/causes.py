@@ -119,7 +119,7 @@ class Circumstances:
         """Return True if hfresh cuts off a search at a number that only the hidden class definition shows."""
         if not (self.hides_definitions and self.exceeds_rescore_limit()):
             return False
-        return self.rescore_limit() != DEFAULT_RESCORE_LIMIT or self.has_shards()
+        return self.rescore_limit() != DEFAULT_RESCORE_LIMIT or self.contents.has_shards
 
     def searches_reloaded_graph_with_deletions(self) -> bool:
         """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
@@ -145,7 +145,7 @@ class Circumstances:
         """Return True for sorted pages with an offset. Pages by key have one if their range includes its bound."""
         call = self.call
         has_offset = isinstance(call, OffsetWalk) or (isinstance(call, KeyWalk) and "Equal" in call.where["operator"])
-        return has_offset and bool(call.sort) and self.has_shards()
+        return has_offset and bool(call.sort) and self.contents.has_shards
 
     def writes_without_definition(self) -> bool:
         return self.call.writes and self.hides_definitions
@@ -157,9 +157,6 @@ class Circumstances:
     def counts_with_expiry(self) -> bool:
         settings = self.contents.definition.get("objectTtlConfig") or {}
         return isinstance(self.call, Count) and bool(settings.get("filterExpiredObjects"))
-
-    def has_shards(self) -> bool:
-        return (self.contents.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
 
 
 @dataclass(frozen=True)
@@ -330,7 +327,7 @@ KNOWN_FAULTS = [
     KnownFault(
         "ties in a descending sort without a filter",
         "TIES_WITHOUT_FILTER: their order depends on how many objects are in files, which local mode can't know",
-        lambda given, server: server.since("1.30") and given.is_descending_walk() and not given.has_shards(),
+        lambda given, server: server.since("1.30") and given.is_descending_walk() and not given.contents.has_shards,
         symptom="the call repeats objects",
         is_noted_locally=False,
     ),
@@ -351,6 +348,9 @@ KNOWN_FAULTS = [
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
 
+BROKEN_GEO_INDEX = re.compile("insert into geo index: .* no usable entrypoint")
+"""The error with which a plain write now and then fails after objects with coordinates were deleted or replaced."""
+
 
 def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str) -> KnownFault | None:
     for fault in KNOWN_FAULTS:
@@ -367,7 +367,7 @@ def suspect(given: Circumstances) -> str:
     is_walk = isinstance(call, OffsetWalk | KeyWalk)
     suspects = {
         "a read-only shard": getattr(call, "may_fail", False),
-        "sorted pages in several shards": is_walk and given.has_shards() and bool(given.sorted_by()),
+        "sorted pages in several shards": is_walk and given.contents.has_shards and bool(given.sorted_by()),
         "a first index that was added in place": given.any_is("first index", given.names() | given.sorted_by()),
         "an index that was added in place": given.any_is("indexed", given.names() | given.sorted_by()),
         "IsNull of a name with _": any(name.startswith("_") for name in nulls),

@@ -37,7 +37,15 @@ def by_numbers(where: Row, contents: Contents) -> Row:
     if not is_text or where["operator"] not in OPERATORS:
         return where
     rows = contents.rows.values()
-    return filter_for(row for row in rows if is_exact_match(where["operator"], row.get(name), value_of(where)))
+    listed = filter_for(row for row in rows if is_exact_match(where["operator"], row.get(name), value_of(where)))
+    item = contents.properties[name]
+    if item["tokenization"] != "field" or item["indexFilterable"] or not item["indexSearchable"]:
+        return listed
+    # This index can lose objects, so the plain request has to read it too. The filter still means the same objects.
+    return {
+        "operator": "Or" if where["operator"] in ("ContainsNone", "NotEqual") else "And",
+        "operands": [listed, where],
+    }
 
 
 @dataclass(frozen=True, kw_only=True)

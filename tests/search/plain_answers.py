@@ -46,6 +46,10 @@ class Contents:
     def properties(self) -> dict[str, Row]:
         return {item["name"]: item for item in self.definition["properties"]}
 
+    @property
+    def has_shards(self) -> bool:
+        return (self.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
+
     @cached_property
     def expired(self) -> set[str]:
         """The objects that the server hides, and has not yet deleted. An answer may have them or lack them."""

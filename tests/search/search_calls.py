@@ -121,7 +121,7 @@ class SearchWalk(SearchCall):
 
 @dataclass(frozen=True, kw_only=True)
 class Nearby(SearchCall):
-    """All objects within a distance. Only the plain request and a boosted one have a limit."""
+    """All results of a search, such as the objects within a distance. Only the plain request and a boosted one have a limit."""
 
     boost: Row | None = None
     """A filter for the objects that rank higher."""
@@ -144,6 +144,9 @@ class Groups(SearchCall):
 
     group: str
     offset: int = 0
+
+    def best_plain(self, contents: Contents) -> Call | None:
+        return self.plain_search(contents)
 
     def plain_hides_objects(self, contents: Contents) -> bool:
         return self.search.kind == "hybrid" or not self._is_grouped_by_server(contents)  # see HYBRID_GROUPS

@@ -7,13 +7,17 @@ from typing import get_args, get_type_hints, is_typeddict
 import pytest
 from weaviate_rest import definitions, settings
 
+from tests.local.conftest import prop
 from tests.search import program_parts
+from tests.search.aggregate_calls import Count
 from tests.search.blame import OTHERWISE_WRONG
 from tests.search.calls import Iterate, Page
 from tests.search.causes import warns_of_count_below_plain
-from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, Abilities, draw_class
+from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, PLACES, Abilities, draw_class
 from tests.search.findings import Exploration
 from tests.search.histories import CREATE, Case, Step
+from tests.search.search_calls import Groups, SearchWalk
+from tests.search.searches import Search
 from tests.search.verdicts import Run
 from tests.servers import NEWEST
 
@@ -54,6 +58,10 @@ def outcome_of(call, stars, url=None, version=LOCAL_VERSION):
     """Judge a call on 30 objects, of which every third has no stars. `stars` are the settings of that property."""
     properties = [{"name": "n", "dataType": ["int"]}, {"name": "stars", "dataType": ["int"], **stars}]
     rows = [{"n": n, "stars": n % 5} if n % 3 else {"n": n} for n in range(30)]
+    return outcome_in(call, properties, rows, url, version)
+
+
+def outcome_in(call, properties, rows, url, version):
     steps = (
         Step(f"{CREATE}\nTENANT = None", {"properties": properties}),
         Step("write(other, NAME, TENANT, DATA)", rows),
@@ -88,6 +96,45 @@ def test_a_known_fault_of_the_server_excuses_no_other_wrong_object(warns, monkey
     monkeypatch.setattr(program_parts, "built", without_first_row)
 
     assert outcome_of(call, only_range_index) == OTHERWISE_WRONG
+
+
+def outcome_on_coast(call, server):
+    """Judge a call on 120 objects. Two are in `AREA`, and two others have the word "sea"."""
+    types = {"n": "int", "stars": "int", "title": "text", "place": "geoCoordinates"}
+    unusual = [{"place": PLACES[0]}] * 2 + [{"title": "sea"}] * 2
+    rows = [{"n": n, "stars": n % 110, "title": "land"} | each for n, each in enumerate(unusual + [{}] * 116)]
+    return outcome_in(call, list(map(prop, types, types.values())), rows, server.url, server.version)
+
+
+def counting_one(rows):
+    return [row | {"meta": {"count": 1}} for row in rows]
+
+
+AREA = {
+    "path": ["place"],
+    "operator": "WithinGeoRange",
+    "valueGeoRange": {"geoCoordinates": PLACES[0], "distance": {"max": 1000}},
+}
+LAND = Search("bm25", {"query": "land"})
+SEA = Search("hybrid", {"query": "sea", "alpha": 0.5, "vector": [1.0, 0.0]})
+
+
+@pytest.mark.only("1.39")
+@pytest.mark.parametrize(
+    ("call", "spoil"),
+    [
+        pytest.param(Count(where=AREA, search=SEA), counting_one, id="a plain count that is right by chance"),
+        pytest.param(Count(group="stars"), counting_one, id="more groups than the default limit"),
+        pytest.param(Groups(search=LAND, group="stars", offset=1), lambda _: [], id="groups with an offset"),
+        pytest.param(SearchWalk(search=LAND, pages=4), lambda rows: rows[1:], id="pages without a depth"),
+    ],
+)
+def test_a_warning_excuses_only_what_the_server_gets_wrong(weaviate_server, monkeypatch, call, spoil):
+    assert outcome_on_coast(call, weaviate_server) == "warned"
+
+    monkeypatch.setattr(program_parts, "built", lambda _, query: spoil(program_parts.rows_of(query.do())))
+
+    assert outcome_on_coast(call, weaviate_server) == OTHERWISE_WRONG
 
 
 @pytest.mark.parametrize(
