@@ -285,6 +285,28 @@ def test_a_delete_spares_an_empty_list_whose_null_state_is_stale(client, make_cl
     assert [each["id"] for each in client.data_object.iterate(name)] == [uid(0)]
 
 
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", reason="its indexes keep no deleted objects")
+@pytest.mark.parametrize(
+    "where",
+    [
+        {"path": ["id"], "operator": "GreaterThan", "valueText": uid(0)},
+        {"operator": "Not", "operands": [{"path": ["title"], "operator": "Equal", "valueText": "?"}]},
+    ],
+    ids=["a range of uuids", "all objects are candidates"],
+)
+def test_deleted_uuids_in_upper_case_do_not_end_an_iteration(client, make_class, where):
+    name = make_class(prop("title", "text"))
+    uuids = [f"{n:03}00000-0000-4000-8000-00000000000a" for n in range(0, 1000, 7)]
+    client.rest.batch.objects_create(body={"objects": [{"class": name, "id": each.upper()} for each in uuids]})
+    for each in uuids[::2]:
+        client.data_object.delete(each, name)
+
+    for size in range(3, 14):
+        found = client.data_object.iterate(name, where=where, exact=True, batch_size=size)
+        assert [each["id"] for each in found] == uuids[1::2]
+
+
 def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_end):
     with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
         repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])

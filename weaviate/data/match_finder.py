@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import expiry_filter, properties_by_name
 from weaviate._core.uuids import uuid_number, uuid_spellings
-from weaviate._query.conditions import combined, condition, narrowed
+from weaviate._query.conditions import combined, condition, lone_range, narrowed, read_whole
 from weaviate._query.stages import QueryApi, RightFilter
 from weaviate._server.catalog import look_up_class
 from weaviate.data.range_scan import RangeScan
@@ -76,7 +76,8 @@ class MatchFinder:
         self._where = where
         self._exact = exact
         self._writes = writes
-        self._may_scan = connection.repairs and not connection.apis.is_local_mode
+        self._has_workarounds = connection.repairs and not connection.apis.is_local_mode
+        self._may_scan = self._has_workarounds
         self._right: RightFilter | None = None
         self._definition: JsonObject | None = None
         self._scan: RangeScan | None = None
@@ -247,12 +248,23 @@ class MatchFinder:
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_memtable_collection.go#L25
         """
         if (start, end) == (0, END):
-            return where
+            return _with_full_pages(where) if where and self._has_workarounds else where
         if self._beginnings is None:
             is_unusual = yield from self._queries.find(self._name, self._tenant, _starting_with(_BEFORE_DIGITS), 1)
             self._beginnings = ("", *_BEFORE_DIGITS) if is_unusual else ("",)
         spellings = [spelling for prefix in prefixes(start, end) for spelling in _spellings(prefix)]
-        return narrowed(where, _starting_with([*map("".join, product(self._beginnings, spellings))]))
+        starts = [*map("".join, product(self._beginnings, spellings))]
+        return _with_full_pages(narrowed(where, _starting_with(starts)))
+
+
+def _with_full_pages(where: JsonObject) -> JsonObject:
+    """Return an equivalent filter for which a short page proves that there are no more matches.
+
+    For a single range or pattern, the server reads only as many index entries as the limit, and then drops those of
+    deleted objects. Indexes of texts can keep such entries: see `UUID_SPELLING` and `OLD_WORDS`.
+    """
+    single = lone_range(where) or {}
+    return read_whole(where) if "valueText" in single or "valueString" in single else where
 
 
 def _starting_with(starts: Sequence[str]) -> JsonObject:
