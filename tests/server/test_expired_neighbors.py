@@ -9,7 +9,7 @@ import pytest
 import weaviate
 from tests.local.conftest import prop
 from tests.search import modules
-from tests.search.program_parts import built, without_definitions
+from tests.search.program_parts import built, wait_for_vectors, without_definitions, write
 from tests.servers import NEWEST
 
 NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
@@ -126,3 +126,41 @@ def test_a_descending_sort_does_not_take_expired_objects_for_the_end_of_its_valu
 
         assert found[:70] == [*range(20, 90)]
         assert sorted(found[70:]) == [*range(90, 95)]
+
+
+@APIS
+@pytest.mark.starts_server("1.39")
+def test_expired_objects_do_not_hide_that_hfresh_has_cut_a_search_off(server, api):
+    index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
+    with connected(server("1.39", env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, fan(200), {*range(0, 200, 5)}, **index)
+        wait_for_vectors(client, name)
+        ranking = client.query.get(name, ["n", "until"]).with_hybrid("sea", vector=[1, 0], depth=1000).with_limit(200)
+
+        for query in up_to(client, name, 179), ranking:
+            with pytest.warns(UserWarning, match="at most 120 objects"):
+                assert len(numbers(client, query)) < 120
+        assert len(numbers(client, up_to(client, name, 69))) == 56
+
+
+@APIS
+@pytest.mark.parametrize("version", ["1.39", NEWEST])
+def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(server, version, api):
+    place = {"latitude": 52, "longitude": 4}
+    area = {"geoCoordinates": place, "distance": {"max": 100}}
+    rows = [{"n": n, "until": f"{2200 if n else 2000}-01-01T00:00:00Z", "place": place} for n in range(5)]
+    with connected(server(version, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, [], set(), invertedIndexConfig={"indexNullState": True})
+        client.schema.property.create(name, prop("place", "geoCoordinates"))
+        write(client, name, None, rows, str.upper)  # the index of uuids keeps these after a delete
+        client.batch.delete_objects(name, {"path": ["n"], "operator": "GreaterThan", "valueInt": 2})
+        write(client, name, None, rows[3:4])
+        client.schema.property.create(name, prop("late", "int"))
+
+        for where in (
+            {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": area},
+            {"path": ["late"], "operator": "IsNull", "valueBoolean": True},
+        ):
+            assert built(client, client.query.aggregate(name).with_where(where).with_meta_count()) == [
+                {"meta": {"count": 4}}
+            ]

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import logging
 from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import expiry_filter, has_several_shards, has_tenants, properties_by_name, section
-from weaviate._query.conditions import METADATA, is_name, listed, sort_key
+from weaviate._core.server_faults import EXPIRED_OBJECTS
+from weaviate._query.conditions import METADATA, condition, is_name, listed, sort_key
 from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
 from weaviate._server.catalog import find_class
@@ -253,6 +255,26 @@ class LookUps:
         if subject is not None and number > FEW:
             self._catalog.keep(key, number)
         return number
+
+    def count_expired(self, found: int) -> StageFlow[int]:
+        """Return the most objects that the server may have hidden from a search with `found` results as expired.
+
+        The count uses the clock of this machine. If it fails, assume that at most half of the results have expired.
+        """
+        definition = yield from self.definition_if_known()
+        if not (date := expiry_filter(definition)):
+            return 0
+        newest = datetime.now(UTC) - timedelta(seconds=definition["objectTtlConfig"].get("defaultTtl") or 0)
+        with suppress(LookUpError):
+            return (yield from self.count(condition(date, "LessThanEqual", valueDate=newest.isoformat())))
+        return found
+
+    def may_hide_expired(self) -> StageFlow[bool]:
+        """Return True if a lookup of uuids by a filter may lack expired objects, which a count includes."""
+        date = expiry_filter((yield from self.definition()))
+        if date not in METADATA and self.has(EXPIRED_OBJECTS):  # such a lookup does not select the date
+            return False
+        return (yield from self.count_expired(1)) > 0
 
     def stays_empty(self, where: JsonObject, subject: str) -> StageFlow[bool]:
         """Return True if a filter has no match, including expired objects.

@@ -25,17 +25,20 @@ if TYPE_CHECKING:
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
+FEWEST_CAPPED = 50
+"""A search with fewer results is not worth a lookup of the rescore limit, even if the server hides expired objects."""
+
 
 def warn_if_cut_short(query: StagedQuery, search: SelectedField, count: int) -> StageFlow[None]:
     """Warn if the server may have cut off the ranking of a search with a depth, which has only `count` results."""
     hybrid = section(search.arguments, "hybrid")
     # A keyword search fails if the server can't rank that many results. A small ranking is not worth a lookup.
-    if not hybrid or count < server_faults.HYBRID_RESULTS:
+    if not hybrid or count < FEWEST_CAPPED:
         return
     server = LookUps(query, "Get", search.name, search.arguments.get("tenant"))
     server.reason = "the end of a ranking"
     if hybrid.get("alpha") == 0:
-        if (yield from _is_maximum(server, count)):
+        if count >= server_faults.HYBRID_RESULTS and (yield from _is_maximum(server, count)):
             Warnings.depth_cut_off(search.arguments["limit"], count)
     else:
         yield from warn_if_capped(server, search.name, search.arguments, count)
@@ -75,7 +78,10 @@ def warn_if_capped(server: LookUps, class_name: str, arguments: Mapping[str, Any
     if definition:
         limits = [limit for vector in searched_vectors(arguments, definition) if (limit := rescore_limit(vector))]
         may_be_above = "hybrid" in arguments or has_several_shards(definition)
-        reached = [limit for limit in limits if count == limit or (count > limit and may_be_above)]
+        most = count
+        if count < max(limits, default=0) and "objectLimit" not in arguments:  # aggregates include expired objects
+            most += yield from server.count_expired(count)
+        reached = [limit for limit in limits if limit <= most and (count <= limit or may_be_above)]
     else:
         reached = [count] if count == DEFAULT_RESCORE_LIMIT else []
     if not reached:

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, section
+from weaviate._core.definitions import expiry_filter
 from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.conditions import METADATA, by_uuids, condition, narrowed, operators_in
-from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.conditions import METADATA, by_uuids, narrowed, operators_in
+from weaviate._query.look_ups import UUID, uuids_of
 from weaviate._query.query_nodes import calls_models
 from weaviate.gql.document import fields_of
 from weaviate.search.thresholds import (
@@ -117,9 +115,7 @@ class ExpiredNeighbors(Workaround):
         limits = [FIRST_STEP_WITH_EMBEDDING, MOST_RESULTS]
         if not self.server.connection.apis.has_search_messages:
             limits.append(FIRST_STEP)
-        expired = found  # without a count, assume that at most half of the objects have expired
-        with suppress(LookUpError):
-            expired = yield from self.server.count(_expired_objects(definition))
+        expired = yield from self.server.count_expired(found)
         if any(found < limit <= found + expired for limit in limits):
             server_faults.EXPIRED_NEIGHBORS.warn(request.class_name)
 
@@ -138,10 +134,3 @@ def _is_within(row: JsonObject, furthest: float) -> bool:
     """Return True if a row is within a distance, with a margin for 32-bit rounding. An infinite distance is null."""
     distance: float | None = row["_additional"]["distance"]
     return distance is not None and distance <= furthest + 1e-5 * max(abs(furthest), 1)
-
-
-def _expired_objects(definition: JsonObject) -> JsonObject:
-    """Return a filter for the objects that have expired, according to the clock of this machine."""
-    settings = section(definition, "objectTtlConfig")
-    newest = datetime.now(UTC) - timedelta(seconds=settings.get("defaultTtl") or 0)
-    return condition(settings["deleteOn"], "LessThanEqual", valueDate=newest.isoformat())

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import meters_between
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
@@ -94,12 +93,7 @@ class GeoFilter(Workaround):
         if request.kind != "Aggregate":
             return False
         counted = yield from self.server.count(area)
-        if counted == found:
-            return False
-        definition = yield from self.server.definition()
-        # With a time to live, the numbers may differ without a bug: a search hides expired objects, and a count
-        # includes them.
-        return not expiry_filter(definition)
+        return counted != found and not (yield from self.server.may_hide_expired())
 
     def _raise_if_matches_inside(
         self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, properties_by_name
+from weaviate._core.definitions import properties_by_name
 from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
@@ -123,10 +123,8 @@ class NegatedCount(Workaround):
                 return counted
         if _has_added_uuids(request) and counted <= MOST_RESULTS:
             rows = yield from server.all_rows(UUID, where, counted)
-            if rows is not None:
-                definition = yield from server.definition()
-                if not expiry_filter(definition):
-                    return len({*uuids_of(rows)})
+            if rows is not None and not (yield from server.may_hide_expired()):
+                return len({*uuids_of(rows)})
         if not _may_be_negative(where):
             return counted
         others = yield from server.count(combined("Not", where))

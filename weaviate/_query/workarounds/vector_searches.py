@@ -10,9 +10,9 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import section
 from weaviate._query.class_request import HIDDEN, Workaround, rows_of
 from weaviate._query.look_ups import LookUpError
-from weaviate._query.short_rankings import searched_vectors, warn_if_capped
+from weaviate._query.short_rankings import FEWEST_CAPPED, searched_vectors, warn_if_capped
 from weaviate.gql.document import field_node
-from weaviate.search.thresholds import FIRST_STEP, MOST_RESULTS, asks_for_all, has_threshold, needs_embedding
+from weaviate.search.thresholds import MOST_RESULTS, asks_for_all, has_threshold, needs_embedding
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
@@ -108,7 +108,7 @@ class OpenDistance(Workaround):
         if count >= MOST_RESULTS:
             server_faults.OPEN_DISTANCE.warn(request.class_name, MOST_RESULTS)
         else:
-            yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
+            yield from warn_if_capped(self.server, request.class_name, limited.arguments, count)
         return rows
 
     def _count(self, request: ClassRequest, rows: Rows) -> StageFlow[int]:
@@ -126,7 +126,7 @@ class CappedDistance(Workaround):
 
     Symptom: the search returns fewer objects than its limit, although more are within the distance.
     Remedy: none.
-    Cost: one lookup of the class definition, if there are 100 or more results.
+    Cost: one lookup of the class definition, if there are 50 or more results. A count, if objects can expire.
     """
 
     name = "a search within a distance"
@@ -139,7 +139,7 @@ class CappedDistance(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         rows = yield from rows_of(request)
-        if rows and (count := request.offset + len(rows)) >= FIRST_STEP:
+        if rows and (count := request.offset + len(rows)) >= FEWEST_CAPPED:
             yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
         return rows
 
