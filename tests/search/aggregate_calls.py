@@ -46,9 +46,6 @@ class Count(Call):
             return Nearby(where=self.where, search=self.search, way="plain")
         return super().listing(contents)
 
-    def plain_hides_objects(self, contents: Contents) -> bool:
-        return True  # an object too many and a missing one give the right count
-
     def plain_search(self, contents: Contents) -> Call | None:
         if not self.search or self.search.kind == "near_vector":
             return None

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tests.search.calls import PlainDryRun, uuids_of
-from tests.search.plain_answers import filter_for
+from tests.search.plain_answers import conditions, filter_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -29,17 +29,26 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
         return "warned", f"the call {ours}"
     contents = stage.contents()
     plain = stage.plain_answer(call.plain(contents) if _lacks_workaround(ours) else call.best_plain(contents))
-    listed = stage.answer(call.listing(contents), stage.other)
-    if plain and plain.is_right and call.plain_hides_objects(contents) and not ours.error:
-        shown = [listed, stage.plain_answer(call.plain_search(contents))]
-        plain = next((each for each in shown if each and each.problem), plain)
-    disputed = listed.wrong_objects.union(plain.wrong_objects if plain else ())
+    listings = _plain_listings(stage, call)
+    by_filter = frozenset[str]().union(*(each.wrong_objects for each in listings))
+    disputed = by_filter.union(plain.wrong_objects if plain else ())
     is_same = (
         bool(plain and plain.result == ours.result)
         or is_explained(call, ours, _misjudged(stage, call, ours, disputed), contents, contents)
-        or _is_explained_by_search(stage, call, ours, listed)
+        or _is_explained_by_search(stage, call, ours, by_filter)
     )
+    if is_same and plain and plain.is_right:
+        # Two faults of the server have canceled out, as an object too many and a missing one do in a count.
+        shown = [*listings, stage.plain_answer(call.plain_search(contents))]
+        plain = next((each for each in shown if each and each.problem), plain)
     return outcome_of(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
+
+
+def _plain_listings(stage: Stage, call: Call) -> list[Answer]:
+    """Return the objects that plain requests find for the filter of a call, and for each of its conditions."""
+    listing = call.listing(stage.contents())
+    parts = [replace(listing, where=each) for each in conditions(listing.where) if each is not listing.where]
+    return [stage.answer(each, stage.other) for each in (listing, *parts)]
 
 
 def _misjudged(stage: Stage, call: Call, ours: Answer, disputed: frozenset[str]) -> list[frozenset[str]]:
@@ -75,7 +84,7 @@ def is_explained(
     return any(not problem or call.is_announced(problem, answer.warned) for problem in problems)
 
 
-def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, listed: Answer) -> bool:
+def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, disputed: frozenset[str]) -> bool:
     """Return True if the plain search finds the same objects once its filter is as right as that of the client.
 
     A search that the server gets wrong has other wrong objects after a workaround has repaired its filter.
@@ -84,7 +93,7 @@ def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, listed: Answ
     search = call.plain_search(contents)
     if search is None or ours.error:
         return False
-    for misjudged in _misjudged(stage, call, ours, listed.wrong_objects):
+    for misjudged in _misjudged(stage, call, ours, disputed):
         matches = replace(contents, misjudged=misjudged).matches(call.where)
         found = stage.answer(replace(search, sent_where=filter_for(matches.values())), stage.other)
         problem = found.error or call.problem_given(ours.result, found.result, contents)

@@ -60,10 +60,6 @@ class Call:
         """Return the plain request that comes closest to the right result. A workaround must do as well."""
         return self.plain(contents)
 
-    def plain_hides_objects(self, contents: Contents) -> bool:
-        """Return True if the plain request does not show which objects it found, so that it can be right by chance."""
-        return False
-
     def plain_search(self, contents: Contents) -> Call | None:
         """Return a plain request that lists what the call's search finds, if servers get such a search wrong."""
         return None

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
-from tests.search.plain_answers import conditions, name_of
+from tests.search.plain_answers import RANGES, conditions, name_of
 from tests.search.search_calls import Groups
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
@@ -125,11 +125,6 @@ class Circumstances:
         """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
         return self.searches_vectors_in("hnsw") and {"old versions", "reloaded"} <= self.facts
 
-    def is_sorted_by_index(self) -> bool:
-        """Return True for a sort by one number or date."""
-        names = self.sorted_by()
-        return len(names) == 1 and all(name == "n" or DATA_TYPES.get(name) in NUMERIC for name in names)
-
     def has_deleted_places(self) -> bool:
         return self.any_is("deleted", self.names("WithinGeoRange"))
 
@@ -153,10 +148,6 @@ class Circumstances:
     def null_index_lacks_objects(self, names: set[str]) -> bool:
         is_indexed_late = self.any_is("late", names) or self.any_is("first index", names)
         return is_indexed_late or any(name.startswith("_") for name in names)
-
-    def counts_with_expiry(self) -> bool:
-        settings = self.contents.definition.get("objectTtlConfig") or {}
-        return isinstance(self.call, Count) and bool(settings.get("filterExpiredObjects"))
 
 
 @dataclass(frozen=True)
@@ -263,18 +254,16 @@ KNOWN_FAULTS = [
         lambda given, _: "upper case" in given.facts and "_id" in given.names(),
     ),
     KnownFault(
+        "a write by a range of uuids in upper case",
+        "the same. Only a write that excludes single uuids has a workaround",
+        lambda given, _: "upper case" in given.facts and "_id" in given.names(*RANGES),
+        outcomes=("wrong write, as plain is",),
+    ),
+    KnownFault(
         "old versions with uuids in upper case",
         "OLD_VERSIONS: its workaround asks the index of uuids, which keeps an old version if UUID_SPELLING applies",
         lambda given, server: not server.since("1.37") and given.negates_with_old_spellings(),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
-    ),
-    KnownFault(
-        "old versions with uuids in upper case, in a sort",
-        "the same. A plain sort by the index of one number or date skips them, and the workarounds sort the objects",
-        lambda given, server: (
-            not server.since("1.37") and given.negates_with_old_spellings() and given.is_sorted_by_index()
-        ),
-        outcomes=("worse than plain",),
     ),
     KnownFault(
         "old versions with uuids in upper case, in a count",
@@ -313,16 +302,18 @@ KNOWN_FAULTS = [
         is_noted_locally=False,
     ),
     KnownFault(
+        "a write by Not of a geo filter after deletions",
+        "the same. The client refuses a write that would reach the lost object",
+        lambda given, _: "old versions" in given.facts and bool(given.negated("WithinGeoRange")),
+        outcomes=("local mode differs",),
+        symptom="^on the server, the call raises QueryValueError: Not would delete objects inside the area",
+        is_noted_locally=False,
+    ),
+    KnownFault(
         "old versions in a geo index",
         "OLD_VERSIONS: the index keeps a deleted object, and the server returns the new one with that uuid",
         lambda given, server: not server.since("1.37") and not given.call.writes and given.has_deleted_places(),
         symptom="objects that don't match",
-    ),
-    KnownFault(
-        "a geo count after a batch delete, with expiry",
-        "GEO_COUNT: the index keeps the deleted objects, and the workaround can't tell them from hidden ones",
-        lambda given, server: server.since("1.40") and given.counts_with_expiry() and given.has_deleted_places(),
-        is_noted_locally=False,  # it follows 1.39
     ),
     KnownFault(
         "ties in a descending sort without a filter",

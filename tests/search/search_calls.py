@@ -148,9 +148,6 @@ class Groups(SearchCall):
     def best_plain(self, contents: Contents) -> Call | None:
         return self.plain_search(contents)
 
-    def plain_hides_objects(self, contents: Contents) -> bool:
-        return self.search.kind == "hybrid" or not self._is_grouped_by_server(contents)  # see HYBRID_GROUPS
-
     def plain_search(self, contents: Contents) -> Call | None:
         kind = Groups if self._is_grouped_by_server(contents) else Ungrouped
         returned = () if self.search.kind == "near_vector" else tuple(self._in_hits())

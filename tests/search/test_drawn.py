@@ -10,7 +10,7 @@ from weaviate_rest import definitions, settings
 from tests.local.conftest import prop
 from tests.search import program_parts
 from tests.search.aggregate_calls import Count
-from tests.search.blame import OTHERWISE_WRONG
+from tests.search.blame import OTHERWISE_WRONG, WORSE
 from tests.search.calls import Iterate, Page
 from tests.search.causes import warns_of_count_below_plain
 from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, PLACES, Abilities, draw_class
@@ -134,7 +134,7 @@ def test_a_warning_excuses_only_what_the_server_gets_wrong(weaviate_server, monk
 
     monkeypatch.setattr(program_parts, "built", lambda _, query: spoil(program_parts.rows_of(query.do())))
 
-    assert outcome_on_coast(call, weaviate_server) == OTHERWISE_WRONG
+    assert outcome_on_coast(call, weaviate_server) in (OTHERWISE_WRONG, WORSE)
 
 
 @pytest.mark.parametrize(
