@@ -100,7 +100,7 @@ class NegatedCount(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         is_real = not self.server.connection.apis.is_local_mode
-        is_suspect = _may_be_negative(request.where) or _has_added_uuids(request)
+        is_suspect = _may_be_negative(request.where) or bool(_added_uuids(request))
         return is_real and is_suspect and bool(_count_keys(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
@@ -121,13 +121,16 @@ class NegatedCount(Workaround):
             all_exist = yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))
             if all_exist:
                 return counted
-        if _has_added_uuids(request) and counted <= MOST_RESULTS:
-            rows = yield from server.all_rows(UUID, where, counted)
-            if rows is not None and not (yield from server.may_hide_expired()):
-                return len({*uuids_of(rows)})
+        lists = _added_uuids(request)
+        if lists and counted <= MOST_RESULTS:
+            stale = yield from self._count_stale(where, counted)
+            if stale is not None:
+                return counted - stale
+        counted -= yield from self._count_stale_among(lists, where)
         if not _may_be_negative(where):
             return counted
         others = yield from server.count(combined("Not", where))
+        others -= yield from self._count_stale_among(lists, combined("Not", where))
         if others > 10 * counted:
             yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
         # Writes may happen between the counts. The server's own count is never too low, so it is an upper bound.
@@ -137,6 +140,24 @@ class NegatedCount(Workaround):
             return counted
         negated_by_list = yield from self._negated_by_list(where)
         return existing if _is_negative(where, negated_by_list) else counted
+
+    def _count_stale_among(self, lists: list[JsonObject], where: JsonObject) -> StageFlow[int]:
+        """Return how many matches of a large filter don't exist, among those that these lists of uuids match."""
+        if not lists:
+            return 0
+        among = combined("And", where, combined("Or", *lists))
+        counted = yield from self.server.count(among)
+        return (yield from self._count_stale(among, counted)) or 0
+
+    def _count_stale(self, where: JsonObject, counted: int) -> StageFlow[int | None]:
+        """Return how many of the `counted` matches of a filter don't exist, or None if they can't all be listed."""
+        if not counted:
+            return 0
+        rows = yield from self.server.all_rows(UUID, where, counted)
+        if rows is None:
+            return None
+        stale = counted - len({*uuids_of(rows)})
+        return None if stale and (yield from self.server.may_hide_expired()) else stale
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
         """Return the paths of a filter whose NotEqual or ContainsNone conditions can match deleted objects.
@@ -159,10 +180,10 @@ class NegatedCount(Workaround):
         return names - by_range_index
 
 
-def _has_added_uuids(request: ClassRequest) -> bool:
-    """Return True if a workaround has changed the request, and its filter contains a list of uuids."""
+def _added_uuids(request: ClassRequest) -> list[JsonObject]:
+    """Return the conditions of a filter that list uuids, if a workaround has changed the request."""
     lists = (each for each in conditions(request.where) if each.get("operator") == "ContainsAny")
-    return bool(request.reasons) and any(property_of(each) == "_id" for each in lists)
+    return [each for each in lists if property_of(each) == "_id"] if request.reasons else []
 
 
 def _count_keys(request: ClassRequest) -> list[tuple[str, str]]:

@@ -237,6 +237,9 @@ class _Unindexed:
             rows = yield from server.all_rows(f"{self._name} {UUID}", where, number)
             if rows is not None:
                 wanted = uuids_of(row for row in rows if _is_null(row[self._name]) == self._wants_null)
+                if wanted and len(wanted) == len(rows) and self._is_negated and self._request.kind == "Aggregate":
+                    # The filter is right as it is. Another one would read entries that deleted objects may have left.
+                    return _Share.ALL
                 return by_uuids(wanted) if wanted else _Share.NONE
         if among is not None or data_type is None:
             # If the class definition can't be read, this call raises with the more helpful cause.
