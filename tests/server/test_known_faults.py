@@ -375,6 +375,10 @@ def test_a_search_that_hfresh_cuts_off_warns(client, make_class, back_end):
 
     assert warned(count.copy().with_near_vector(target, distance=0.5)) == [found]
     assert warned(count.copy().with_hybrid("tide", vector=target, depth=1000)) == [found]
+    nearest = count.copy().with_near_vector(target)
+    assert numbers(nearest.with_object_limit(120).do()) == [120]
+    assert warned(nearest.with_object_limit(1000)) == [found]
+    assert warned(nearest.with_group_by_filter(["n"]).with_limit(2)) == [1, 1]
     assert len(warned(objects.copy().with_near_vector(target, distance=0.5))) == found
     assert len(warned(objects.with_hybrid("tide", vector=target, depth=1000).with_offset(100))) == found - 100
     assert numbers(count.with_where(ALL).with_hybrid("tide", vector=target, depth=1000).do()) == [150]
@@ -757,3 +761,20 @@ def test_a_geo_filter_after_a_shard_was_loaded_again(client, make_class, check):
     query = client.query.get(name, ["n"]).with_where(HERE).with_tenant("anna")
 
     check(faults.GEO_AFTER_LOAD, lambda: sorted(numbers(query.do())), right=[1, 2], is_noted=False)
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", reason="its indexes keep no deleted objects")
+def test_repaired_counts_of_more_objects_than_the_server_lists(client, make_class, monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.negations.MOST_RESULTS", 1)
+    name = make_class(prop("n", "int"), prop("title", "text"), invertedIndexConfig={"indexNullState": True})
+    write(client, name, None, [{"n": 0, "title": "?"}, {"n": 1}, {"n": 2, "title": "sea"}], str.upper)
+    write(client, name, None, [{"n": 0}, {"n": 1, "title": "?"}], str.upper)
+    client.batch.delete_objects(name, {"path": ["n"], "operator": "Equal", "valueInt": 0})
+    write(client, name, None, [{"n": 0}])
+    client.schema.property.create(name, prop("late", "int"))
+    count = client.query.aggregate(name).with_meta_count()
+    no_title = {"path": ["title"], "operator": "IsNull", "valueBoolean": True}
+
+    assert numbers(count.copy().with_where({"operator": "Not", "operands": [no_title]}).do()) == [2]
+    assert numbers(count.with_where(no_title | {"path": ["late"]}).do()) == [3]

@@ -6,9 +6,11 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeAlias
 
+from weaviate._core.definitions import section
 from weaviate._query.conditions import listed, needs_value
 from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
 from weaviate.gql.document import field_node, fields_of, key_of, selections
+from weaviate.search.thresholds import needs_embedding
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable, Sequence
@@ -89,6 +91,13 @@ class ClassRequest:
     def searches(self) -> list[str]:
         """The names of the arguments that search by keywords or vectors."""
         return [name for name in self.arguments if name.startswith(("ask", "bm25", "hybrid", "near"))]
+
+    @property
+    def embeds(self) -> bool:
+        """True if the server may have to embed a text or media for the search, so that repeating it costs money."""
+        hybrid = section(self.arguments, "hybrid")
+        needs_vector = bool(hybrid) and not hybrid.get("vector") and hybrid.get("alpha") != 0
+        return needs_vector or bool(hybrid.get("searches")) or needs_embedding(self.arguments)
 
     @property
     def is_page(self) -> bool:

@@ -25,7 +25,13 @@ from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.search_groups import KeywordGroups
 from weaviate._query.workarounds.search_pages import AutocutPage, GroupPage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
-from weaviate._query.workarounds.vector_searches import BoostThreshold, CappedDistance, HybridAggregate, OpenDistance
+from weaviate._query.workarounds.vector_searches import (
+    BoostThreshold,
+    CappedCount,
+    CappedDistance,
+    HybridAggregate,
+    OpenDistance,
+)
 from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
@@ -49,6 +55,7 @@ FOR_EACH_CLASS = ForEachClass(
     # These workarounds only warn. They come first, so that they see the request as the user wrote it.
     BoostThreshold,
     CappedDistance,
+    CappedCount,
     HybridAggregate,
     HybridCount,
     ManyGroups,

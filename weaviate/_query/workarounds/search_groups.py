@@ -120,9 +120,7 @@ class KeywordGroups(Workaround):
 
         A search whose text the server must embed is not repeated. It has results if any object matches its filter.
         """
-        hybrid = section(request.arguments, "hybrid")
-        is_free = not hybrid.get("searches") and (not hybrid or hybrid.get("vector") or hybrid.get("alpha") == 0)
-        kept = {"where", *(request.searches if is_free else ())}
+        kept = {"where", *(() if request.embeds else request.searches)}
         arguments = {key: value for key, value in request.arguments.items() if key in kept}
         return bool((yield from self.server.rows("_additional { id }", limit=1, **arguments)))
 

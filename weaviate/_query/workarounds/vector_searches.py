@@ -7,15 +7,16 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import section
+from weaviate._core.definitions import rescore_limit, section
 from weaviate._query.class_request import HIDDEN, Workaround, rows_of
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.short_rankings import FEWEST_CAPPED, searched_vectors, warn_if_capped
 from weaviate.gql.document import field_node
-from weaviate.search.thresholds import MOST_RESULTS, asks_for_all, has_threshold, needs_embedding
+from weaviate.search.thresholds import MOST_RESULTS, asks_for_all, has_threshold
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
@@ -104,21 +105,12 @@ class OpenDistance(Workaround):
         counted = replace(request, hidden=(*request.hidden, count_field))
         limited = counted.changed(objectLimit=MOST_RESULTS)
         rows = yield from rows_of(limited)
-        count = yield from self._count(limited, rows)
+        count = yield from _count_found(self.server, limited, rows, (_COUNT, "count"))
         if count >= MOST_RESULTS:
             server_faults.OPEN_DISTANCE.warn(request.class_name, MOST_RESULTS)
         else:
             yield from warn_if_capped(self.server, request.class_name, limited.arguments, count)
         return rows
-
-    def _count(self, request: ClassRequest, rows: Rows) -> StageFlow[int]:
-        """Return the number of objects that the search has found."""
-        count: int = sum(section(row, _COUNT).get("count", 0) for row in rows)
-        # Groups omit the objects without a value, so count again without groups, unless that would cost an embedding.
-        if "groupBy" in request.arguments and count < MOST_RESULTS and not needs_embedding(request.arguments):
-            with suppress(LookUpError):
-                return (yield from self.server.count(**request.changed(groupBy=None, limit=None).arguments))
-        return count
 
 
 class CappedDistance(Workaround):
@@ -142,6 +134,51 @@ class CappedDistance(Workaround):
         if rows and (count := request.offset + len(rows)) >= FEWEST_CAPPED:
             yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
         return rows
+
+
+class CappedCount(Workaround):
+    """Warn if an hfresh index has cut off the search of an aggregate below its object limit.
+
+    Symptom: the aggregate covers fewer objects than its limit, although the search matches more.
+    Remedy: none.
+    Cost: one cached lookup of the class definition. With an hfresh index, a count if the answer has no total.
+    """
+
+    name = "an aggregate with an object limit"
+    fault = server_faults.RESCORE_LIMIT
+    kinds = frozenset({"Aggregate"})
+    triggers = frozenset({"objectLimit"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        arguments = request.arguments
+        has_search = any(name.startswith(("hybrid", "near")) for name in arguments)
+        uses_vectors = has_search and section(arguments, "hybrid").get("alpha") != 0
+        # A mock may not expect a lookup after a query that works.
+        is_real = not self.server.connection.apis.may_be_mock
+        return is_real and uses_vectors and arguments.get("objectLimit", 0) > FEWEST_CAPPED
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        rows = yield from rows_of(request)
+        definition = yield from self.server.definition_if_known()
+        if definition and not any(map(rescore_limit, searched_vectors(request.arguments, definition))):
+            return rows
+        count = yield from _count_found(self.server, request, rows, next(iter(request.count_keys), None))
+        if count < request.arguments["objectLimit"]:
+            yield from warn_if_capped(self.server, request.class_name, request.arguments, count)
+        return rows
+
+
+def _count_found(server: LookUps, request: ClassRequest, rows: Rows, keys: tuple[str, str] | None) -> StageFlow[int]:
+    """Return the number of objects that the search of an aggregate has found. `keys` lead to the count in a row.
+
+    Groups omit the objects without a value. So the objects are counted again, unless that would cost an embedding.
+    """
+    count: int = sum(section(row, keys[0]).get(keys[1]) or 0 for row in rows) if keys else 0
+    is_total = keys is not None and ("groupBy" not in request.arguments or count >= request.arguments["objectLimit"])
+    if not is_total and not request.embeds:
+        with suppress(LookUpError):
+            return (yield from server.count(**request.changed(groupBy=None, limit=None).arguments))
+    return count
 
 
 def _near(request: ClassRequest) -> JsonObject:
