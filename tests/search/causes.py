@@ -136,11 +136,11 @@ class Circumstances:
         ((name, order),) = call.sort
         return order == "desc" and DATA_TYPES.get(name) in NUMERIC
 
-    def is_sorted_walk_of_shards(self) -> bool:
-        """Return True for sorted pages with an offset. Pages by key have one if their range includes its bound."""
+    def is_walk_of_shards(self) -> bool:
+        """Return True for sorted or filtered pages with an offset. Pages by key have one if their range includes its bound."""
         call = self.call
         has_offset = isinstance(call, OffsetWalk) or (isinstance(call, KeyWalk) and "Equal" in call.where["operator"])
-        return has_offset and bool(call.sort) and self.contents.has_shards
+        return has_offset and bool(call.sort or call.where) and self.contents.has_shards
 
     def writes_without_definition(self) -> bool:
         return self.call.writes and self.hides_definitions
@@ -323,9 +323,9 @@ KNOWN_FAULTS = [
         is_noted_locally=False,
     ),
     KnownFault(
-        "ties in several shards, without the definition",
-        "TIES_OF_SHARDS: the workaround needs the number of shards, so the client warns. Plain pages are right by luck",
-        lambda given, _: given.hides_definitions and given.is_sorted_walk_of_shards(),
+        "pages of several shards, without the definition",
+        "TIES_OF_SHARDS, PAGE_OF_SHARDS: both need the number of shards. The client warns. Plain pages are right by luck",
+        lambda given, _: given.hides_definitions and given.is_walk_of_shards(),
         outcomes=("worse than plain",),
         symptom="the call repeats objects.*, with a warning; the plain request",
     ),

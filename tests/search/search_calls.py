@@ -17,6 +17,8 @@ if TYPE_CHECKING:
     from tests.search.plain_answers import Contents, Row
     from tests.search.searches import Search
 
+SKIPPED_GROUPS = "lacks the groups before its offset"
+
 
 @dataclass(frozen=True, kw_only=True)
 class SearchCall(Get):
@@ -126,6 +128,9 @@ class Nearby(SearchCall):
     boost: Row | None = None
     """A filter for the objects that rank higher."""
 
+    def plain(self, contents: Contents) -> Call | None:
+        return replace(self, way="plain", boost=None)  # GraphQL has no boost, which only changes the order here
+
     def code(self, contents: Contents) -> str:
         query = f"query{self.search.code()}"
         if self.boost:
@@ -183,7 +188,21 @@ class Groups(SearchCall):
         return set(self._found(result, before)) ^ set(self._grouped(self.matches(before), before))
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
-        return self._groups_problem(result, self._grouped(self.matches(before), before), before)
+        wanted = self._grouped(self.matches(before), before)
+        problem = self._groups_problem(result, wanted, before)
+        return SKIPPED_GROUPS if problem and self._only_skips_groups(result, wanted, before) else problem
+
+    def _only_skips_groups(self, result: Any, wanted: list[str], contents: Contents) -> bool:
+        """Return True if a vector search is right, except that it lacks as many groups as its offset, or fewer."""
+        values = {key: contents.rows[key][self.group] for key in wanted}
+        skipped = set(values.values()) - {values.get(key) for key in self._found(result, contents)}
+        if self.search.kind != "near_vector" or len(skipped) > self.offset:
+            return False
+        return not self._groups_problem(result, [key for key in wanted if values[key] not in skipped], contents)
+
+    def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
+        """Among groups at the same distance, each request skips other ones."""
+        return problem == SKIPPED_GROUPS and any("repeat and skip groups" in text for text in warned)
 
     def _groups_problem(self, result: Any, wanted: list[str], before: Contents) -> str | None:
         matches = {key: before.rows[key] for key in wanted}
