@@ -95,7 +95,8 @@ def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, disputed: fr
         return False
     for misjudged in _misjudged(stage, call, ours, disputed):
         matches = replace(contents, misjudged=misjudged).matches(call.where)
-        found = stage.answer(replace(search, sent_where=filter_for(matches.values())), stage.other)
+        listed = call.where and filter_for(matches.values())
+        found = stage.answer(replace(search, sent_where=listed), stage.other)
         problem = found.error or call.problem_given(ours.result, found.result, contents)
         if not problem or call.is_announced(problem, ours.warned):
             return True

@@ -125,6 +125,11 @@ class Circumstances:
         """Return True for a search that reads an hnsw index, which was loaded again after deletions."""
         return self.searches_vectors_in("hnsw") and {"old versions", "reloaded"} <= self.facts
 
+    def is_sorted_by_index(self) -> bool:
+        """Return True for a sort by one number or date."""
+        names = self.sorted_by()
+        return len(names) == 1 and all(name == "n" or DATA_TYPES.get(name) in NUMERIC for name in names)
+
     def has_deleted_places(self) -> bool:
         return self.any_is("deleted", self.names("WithinGeoRange"))
 
@@ -187,6 +192,12 @@ KNOWN_FAULTS = [
         "length after a first index in place",
         "FIRST_INDEX: the index lacks the older objects, and only IsNull has a workaround",
         lambda given, _: given.any_is("first index", given.measured()),
+    ),
+    KnownFault(
+        "a text without words in a late property",
+        "LATE_PROPERTY: above FEW unindexed objects, IsNull false is sent as it is. Local mode has no such threshold",
+        lambda given, _: any({f"late {name}", f"same tokens {name}"} <= given.facts for name in given.names("IsNull")),
+        is_noted_locally=False,
     ),
     KnownFault(
         "stale length or null state",
@@ -266,6 +277,14 @@ KNOWN_FAULTS = [
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
     ),
     KnownFault(
+        "old versions with uuids in upper case, in a sort",
+        "the same. A plain sort by the index of one number or date skips them, and the workarounds sort the objects",
+        lambda given, server: (
+            not server.since("1.37") and given.negates_with_old_spellings() and given.is_sorted_by_index()
+        ),
+        outcomes=("worse than plain",),
+    ),
+    KnownFault(
         "old versions with uuids in upper case, in a count",
         "COUNT_BY_UUIDS: the workaround narrows the filter, which removes only some old versions. The client warns",
         lambda given, server: not server.since("1.37") and given.negates_with_old_spellings(),
@@ -281,7 +300,7 @@ KNOWN_FAULTS = [
         "a vector search after deletions and a restart",
         "hnsw can lose the way to objects that exist. A plain nearVector lacks the same ones, on 1.39 and 1.40",
         lambda given, _: given.searches_reloaded_graph_with_deletions(),
-        symptom="lacks objects",
+        symptom="lacks objects|has other figures",
         is_noted_locally=False,
     ),
     KnownFault(

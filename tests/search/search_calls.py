@@ -55,6 +55,8 @@ class DepthWalk(SearchCall):
             "result = {'rows': []}\n"
             f"for offset in range(0, {limit * self.pages}, {limit}):\n"
             f"    result['rows'] += {self.way}(client, query.with_limit({limit}).with_offset(offset))\n"
+            f"query.with_limit({self.depth}).with_offset({limit * self.pages})  # the server may find too many\n"
+            f"result['rows'] += {self.way}(client, query)\n"
             f"{self._query('aggregate(NAME)')}\n"
             f"query{search}.with_meta_count()\n"
             f"result['total'] = {self.way}(client, query)[0]['meta']['count']"
@@ -128,8 +130,13 @@ class Nearby(SearchCall):
     boost: Row | None = None
     """A filter for the objects that rank higher."""
 
-    def plain(self, contents: Contents) -> Call | None:
-        return replace(self, way="plain", boost=None)  # GraphQL has no boost, which only changes the order here
+    def plain_search(self, contents: Contents) -> Call | None:
+        """GraphQL has no boost, which only changes the order here."""
+        return self.boost and replace(self, way="plain", boost=None)
+
+    def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
+        expired = {key: row for key, row in self.matches(contents).items() if key in contents.expired}
+        return self._walk_problem(result, expired | {key: contents.rows[key] for key in uuids_of(found)}, contents)
 
     def code(self, contents: Contents) -> str:
         query = f"query{self.search.code()}"
