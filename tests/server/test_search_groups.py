@@ -133,3 +133,16 @@ def test_results_whose_documents_were_all_deleted_warn(client, names):
 
     with pytest.warns(UserWarning, match="'document' is empty or leads to deleted objects"):
         assert rows(client.query.get(chunk, ["text"]).with_bm25("bread").with_group_by(["document"], 3, 2)) == []
+
+
+@pytest.mark.since("1.30")
+def test_hits_may_follow_a_reference_to_another_class_than_the_row(client, make_class, names):
+    chunk, document = names
+    note = make_class(prop("text", "text"), {"name": "about", "dataType": [chunk, document]})
+    targets = f"{chunk}/{uid(0)}", f"{document}/{uid(100)}"
+    links = [{"beacon": f"weaviate://localhost/{each}"} for each in targets]
+    client.data_object.create({"text": "tides", "about": links}, note)
+    query = client.query.get(note, [f"about {{ ... on {chunk} {{ text }} }}"]).with_bm25("tides")
+    query.with_additional(f"group {{ hits {{ about {{ ... on {document} {{ title }} }} }} }}")
+
+    assert groups(query.with_group_by(["text"], 1, 1)) == [{"hits": [{"about": [{"title": "book 0"}]}]}]

@@ -173,15 +173,13 @@ def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
 
 def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
     """Return a request whose rows also select the properties and the vector that its hits select."""
-    query = _class_field(request)
-    properties, vectors = _fields_of_hits(query)
-    names = {field.name for field in properties if field.selection or not request.key_of(field.name)}
-    wanted = [field for field in (*properties, *query.fields) if field.name in names]
+    properties, vectors = _fields_of_hits(_class_field(request))
+    wanted = [field for field in properties if field.selection or not request.key_of(field.name)]
     if vectors:
         wanted.append(selecting(_ADDITIONAL, vectors))
     if not wanted:
         return request
-    # The server follows only the first selection of a cross-reference. So that one gets the subfields of all.
+    # The server follows only the first selection of a cross-reference. So the fields of the hits come first.
     try:
         hidden = merged([Selection(tuple(replace(field, key=HIDDEN + field.name) for field in wanted))])
     except QueryValueError as error:
