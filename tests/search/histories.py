@@ -205,7 +205,7 @@ class History:
         if needs_reload:  # `schema.apply` would copy the class, but other programs don't
             facts = (f"first index {self.changed}", "redefined")
             self.steps.append(Step("build_index(other, NAME, DATA)", changed, facts))
-            self.steps += self._reload_tenant() if "multiTenancyConfig" in self.definition else [_RESTART_STEP]
+            self.steps.append(_RELOAD_STEP if "multiTenancyConfig" in self.definition else _RESTART_STEP)
             return
         self.steps.append(Step("add_index(other, NAME, DATA)", changed, (f"indexed {self.changed}", "redefined")))
         if self.draw.random() < 0.7:
@@ -214,13 +214,9 @@ class History:
 
     def _reload(self) -> None:
         if "multiTenancyConfig" in self.definition and self.draw.random() < 0.8:
-            self.steps += self._reload_tenant()
+            self.steps.append(_RELOAD_STEP)
         elif self.server.has_own_process and not any(step == _RESTART_STEP for step in self.steps):
             self.steps.append(_RESTART_STEP)
-
-    def _reload_tenant(self) -> list[Step]:
-        """An hfresh index that is loaded again just after a write finds nothing for a moment, so the case waits."""
-        return [_RELOAD_STEP, Step(FLUSH)] if self.definition["vectorIndexType"] == "hfresh" else [_RELOAD_STEP]
 
     def _make_read_only(self) -> None:
         self.steps.append(Step("set_shard(other, NAME, TENANT, 'READONLY')"))

@@ -9,7 +9,7 @@ import pytest
 import weaviate
 from tests.local.conftest import prop
 from tests.search import modules
-from tests.search.program_parts import built, wait_for_vectors, without_definitions, write
+from tests.search.program_parts import built, remove, wait_for_vectors, without_definitions, write
 from tests.servers import NEWEST
 
 NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
@@ -164,3 +164,17 @@ def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(serve
             assert built(client, client.query.aggregate(name).with_where(where).with_meta_count()) == [
                 {"meta": {"count": 4}}
             ]
+
+
+def test_an_iteration_passes_a_uuid_that_has_more_old_versions_than_a_page(server):
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, "auto") as client:
+        name = create(client, [], set())
+        for _ in range(4):
+            remove(client, name, None, range(5))
+            write(client, name, None, [{"n": n} for n in range(5)], str.upper)
+
+        found = client.data_object.iterate(
+            name, where={"path": ["id"], "operator": "Like", "valueText": "*"}, batch_size=2
+        )
+
+        assert sorted(each["properties"]["n"] for each in found) == [*range(5)]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
@@ -204,7 +205,7 @@ class MatchFinder:
     def _read_rows(
         self, where: JsonObject | None, limit: int, properties: Sequence[str]
     ) -> Flow[tuple[dict[str, JsonObject], bool]]:
-        """Return up to `limit + 1` matches by uuid with the given properties, and a flag.
+        """Return matches by uuid with the given properties, and a flag.
 
         The flag is True if the filter has at most `limit` matches, so that the rows are complete.
         """
@@ -219,6 +220,11 @@ class MatchFinder:
             if (date := expiry_filter(definition)) in properties_by_name(definition):
                 properties = [*properties, str(date)]  # for `EXPIRED_OBJECTS`
         rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, properties)
+        if len(rows) <= limit < number <= _SAMPLE:
+            # A count can also include the old versions of one object, which no smaller range would leave out.
+            with suppress(WeaviateGraphQLError):  # the server's QUERY_MAXIMUM_RESULTS may be lower
+                rows = yield from self._queries.find(self._name, self._tenant, where, number + 1, properties)
+                return rows, len(rows) <= limit
         return rows, max(number, len(rows)) <= limit
 
     @property
