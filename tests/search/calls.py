@@ -210,11 +210,14 @@ class OffsetWalk(Get):
     pages: int
 
     def code(self, contents: Contents) -> str:
-        limit = len(contents.matches(self.where)) // self.pages + 1
+        matches = len(contents.matches(self.where))
+        limit = matches // self.pages + 1
         return (
             f"{self._get()}\n"
             "result = []\n"
-            f"for offset in range(0, {limit * self.pages}, {limit}):\n"
+            f"for offset in range(0, {limit * self.pages + len(contents.rows)}, {limit}):\n"
+            f"    if offset >= {limit * self.pages} and len(result) <= {matches}:  # a server may find too many\n"
+            "        break\n"
             f"    result += {self.way}(client, query.with_limit({limit}).with_offset(offset))"
         )
 

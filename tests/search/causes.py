@@ -304,6 +304,13 @@ KNOWN_FAULTS = [
         is_noted_locally=False,
     ),
     KnownFault(
+        "an hfresh index after its shard was loaded again",
+        "the index can be empty, usually for less than a second. A plain nearVector finds nothing either",
+        lambda given, _: "reloaded" in given.facts and given.searches_vectors_in("hfresh"),
+        symptom=r"the plain request (has other figures: (\[0\b|\{\})|lacks objects: .*\((\d+)\) of \3 matches)",
+        is_noted_locally=False,
+    ),
+    KnownFault(
         "groups of a vector search in an hfresh index",
         "RESCORE_LIMIT: the client warns only for a search that asks for all objects",
         lambda given, server: not server.since("1.40") and given.groups_beyond_rescore_limit(),
