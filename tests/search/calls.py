@@ -361,7 +361,8 @@ class Delete(Write):
     repeats: bool
 
     def plain(self, contents: Contents) -> Call | None:
-        is_listed_whole = len(contents.rows) < contents.maximum_results
+        # A dry run does not list the objects of a read-only shard.
+        is_listed_whole = len(contents.rows) < contents.maximum_results and not self.may_fail
         return PlainDryRun(where=self.where) if is_listed_whole else self.listing(contents)
 
     def code(self, contents: Contents) -> str:
