@@ -178,3 +178,13 @@ def test_an_iteration_passes_a_uuid_that_has_more_old_versions_than_a_page(serve
         )
 
         assert sorted(each["properties"]["n"] for each in found) == [*range(5)]
+
+
+@APIS
+def test_missing_groups_warn_without_the_class_although_the_best_result_has_expired(server, api):
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, [{"title": "sea"}, {"title": "sea and land"}], {0})
+        query = client.query.get(name, ["n"]).with_bm25("sea").with_group_by(["n"], 5, 5)
+
+        with without_definitions(), pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left"):
+            assert built(client, query) == []

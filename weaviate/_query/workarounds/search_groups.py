@@ -120,9 +120,10 @@ class KeywordGroups(Workaround):
 
         A search whose text the server must embed is not repeated. It has results if any object matches its filter.
         """
-        kept = {"where", *(() if request.embeds else request.searches)}
+        # A lower limit than that of the search could leave only expired objects, which the server hides.
+        kept = {"limit", "where", *(() if request.embeds else request.searches)}
         arguments = {key: value for key, value in request.arguments.items() if key in kept}
-        return bool((yield from self.server.rows("_additional { id }", limit=1, **arguments)))
+        return bool((yield from self.server.rows("_additional { id }", **arguments)))
 
     def _ungrouped_results(self, request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
         """Search without groups, and return the uuid of each result with its value of the property."""
