@@ -194,8 +194,9 @@ def set_problem(found: list[str], matches: dict[str, Row], contents: Contents, *
         return f"has objects that don't match: {numbers_of(extra, contents)}"
     if repeated := [key for key, count in Counter(found).items() if count > 1]:
         return f"repeats objects: {numbers_of(repeated, contents)}"
-    if is_whole and (missing := matches.keys() - contents.expired - set(found)):
-        return f"lacks objects: {numbers_of(sorted(missing), contents)} of {len(matches)} matches"
+    required = matches.keys() - contents.expired
+    if is_whole and (missing := required - set(found)):
+        return f"lacks objects: {numbers_of(sorted(missing), contents)} of {len(required)} matches"
     return None
 
 
