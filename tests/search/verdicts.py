@@ -232,7 +232,11 @@ class Run:
             return ours, WRONG_COUNT, text
         if plain is None:
             return ours, WORSE, text
-        is_same = is_explained(call, ours, [plain.wrong_objects & ours.wrong_objects], before, after)
+        misjudged = [plain.wrong_objects & ours.wrong_objects]
+        if call.may_fail:
+            # A read-only shard does not show which objects a write has tried. They only count as failed.
+            misjudged.append(plain.wrong_objects)
+        is_same = is_explained(call, ours, misjudged, before, after)
         return ours, outcome_of(ours, plain, is_same=is_same), text
 
 
