@@ -144,6 +144,24 @@ def test_expired_objects_do_not_hide_that_hfresh_has_cut_a_search_off(server, ap
 
 
 @APIS
+@pytest.mark.starts_server("1.39")
+@pytest.mark.filterwarnings("error")
+def test_complete_answers_of_hfresh_do_not_warn(server, api):
+    index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
+    with connected(server("1.39", env=NO_CLEAN_UP).url, api) as client:
+        far_ones_expired = create(client, fan(60) + [{"vector": [-1, n]} for n in range(90)], range(60, 150), **index)
+        small = create(client, fan(110), range(20), **index)
+        sharded = create(client, fan(150), (), shardingConfig={"desiredCount": 3}, **index)
+        for name in far_ones_expired, small, sharded:
+            wait_for_vectors(client, name)
+        ranking = client.query.get(small, ["n", "until"]).with_hybrid("sea", vector=[1, 0], depth=1000)
+
+        assert len(numbers(client, up_to(client, far_ones_expired, 99))) == 60
+        assert len(numbers(client, ranking.with_limit(200))) == 90
+        assert len(numbers(client, up_to(client, sharded, 149))) == 150
+
+
+@APIS
 @pytest.mark.parametrize("version", ["1.39", NEWEST])
 def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(server, version, api):
     place = {"latitude": 52, "longitude": 4}
@@ -188,3 +206,15 @@ def test_missing_groups_warn_without_the_class_although_the_best_result_has_expi
 
         with without_definitions(), pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left"):
             assert built(client, query) == []
+
+
+@APIS
+@pytest.mark.parametrize("version", ["1.39", NEWEST, "local"])
+def test_expired_objects_take_no_place_in_the_groups_of_a_hybrid_search(server, version, api):
+    with connected(":memory:" if version == "local" else server(version, env=NO_CLEAN_UP).url, api) as client:
+        name = create(client, [row | {"price": n % 2} for n, row in enumerate(fan(4))], {0, 1})
+        query = client.query.get(name, ["n"]).with_hybrid("sea", vector=[1, 0]).with_group_by(["price"], 5, 1)
+
+        rows = built(client, query.with_additional("group { hits { n until } }"))
+
+        assert [[hit["n"] for hit in row["_additional"]["group"]["hits"]] for row in rows] == [[2], [3]]

@@ -214,8 +214,8 @@ GROUP_HITS = Fault(
     " in the hits. Select it outside the hits too."
 )
 GROUPS_OF_LARGE_INTS = Fault(
-    "returned null for '{}', as GraphQL does for integers beyond 32 bits, so these values have no group. Store them in "
-    "a number or text property, and group by that property."
+    "returned null for '{}', so these results have no group. GraphQL does that for missing values, and for integers "
+    "beyond 32 bits. Store such integers in a number or text property, and group by that property."
 )
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)

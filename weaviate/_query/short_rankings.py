@@ -80,14 +80,31 @@ def warn_if_capped(server: LookUps, class_name: str, arguments: Mapping[str, Any
         may_be_above = "hybrid" in arguments or has_several_shards(definition)
         most = count
         if count < max(limits, default=0) and "objectLimit" not in arguments:  # aggregates include expired objects
-            most += yield from server.count_expired(count)
+            most = yield from _count_with_expired(server, arguments, count, limits)
         reached = [limit for limit in limits if limit <= most and (count <= limit or may_be_above)]
     else:
         reached = [count] if count == DEFAULT_RESCORE_LIMIT else []
-    if not reached:
-        return
-    if (where := arguments.get("where")) is not None:
+    if reached and not (yield from _covers_all_objects(server, arguments.get("where"), max(count, min(reached)))):
+        server_faults.RESCORE_LIMIT.warn(class_name, reached[0])
+
+
+def _count_with_expired(server: LookUps, arguments: Mapping[str, Any], count: int, limits: list[int]) -> StageFlow[int]:
+    """Return the most objects that a search with `count` results may have found, including the hidden expired ones.
+
+    If these may reach one of the rescore `limits`, an aggregate counts them, unless that would cost an embedding.
+    """
+    most = count + (yield from server.count_expired(count))
+    search = {name: value for name, value in arguments.items() if name in {"nearObject", "nearVector"}}
+    if search and count < min(limits) <= most:
         with suppress(LookUpError):
-            if (yield from server.count(where)) < server_faults.HFRESH_EXACT_MATCHES:
-                return
-    server_faults.RESCORE_LIMIT.warn(class_name, reached[0])
+            return (yield from server.count(arguments.get("where"), **search, objectLimit=max(limits)))
+    return most
+
+
+def _covers_all_objects(server: LookUps, where: JsonObject | None, reach: int) -> StageFlow[bool]:
+    """Return True if an hfresh search that can find `reach` objects has left out no object that its filter allows."""
+    try:
+        matches = yield from server.count(where)
+    except LookUpError:
+        return False
+    return matches <= reach or (where is not None and matches < server_faults.HFRESH_EXACT_MATCHES)

@@ -118,7 +118,7 @@ class CappedDistance(Workaround):
 
     Symptom: the search returns fewer objects than its limit, although more are within the distance.
     Remedy: none.
-    Cost: one lookup of the class definition, if there are 50 or more results. A count, if objects can expire.
+    Cost: one lookup of the class definition, if there are 50 or more results. With an hfresh index, up to three counts.
     """
 
     name = "a search within a distance"
