@@ -423,3 +423,27 @@ def test_the_vector_default_becomes_the_unnamed_one_while_a_named_one_is_added(c
     stored = client.data_object.get_by_id(uuid, class_name=name, with_vector=True)
     assert client.schema.get(name)["vectorConfig"].keys() == {"heading"}
     assert (stored["vector"], stored.get("vectors")) == ([1.0, 2.0], None)
+
+
+@pytest.mark.since("1.39")
+def test_an_unnamed_vector_beside_the_vector_default_is_refused_before_any_change(client, make_class):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    name = make_class({"name": "text", "dataType": ["text"]}, vectorConfig={"default": own, "heading": own})
+    uuid = client.data_object.create({"text": "tides"}, name, vector={"default": [1.0, 2.0], "heading": [3.0, 4.0]})
+    wanted, rename = {"class": name, "vectorizer": "none"}, {f"{name}.heading": "vector"}
+
+    with pytest.raises(weaviate.exceptions.MigrationError, match="both an unnamed vector and one named default"):
+        client.schema.apply(wanted, rename=rename, alias=False)
+    client.schema.apply(wanted, rename=rename, drop=[f"{name}.default"], alias=False)
+
+    assert client.data_object.get_by_id(uuid, class_name=name, with_vector=True)["vector"] == [3.0, 4.0]
+
+
+@pytest.mark.since("1.39")
+def test_the_plan_says_that_an_unnamed_vector_which_is_still_wanted_is_not_renamed(client, make_class):
+    name = make_class({"name": "text", "dataType": ["text"]}, vectorizer="none")
+    wanted = {"class": name, "vectorConfig": {"heading": {"vectorizer": {"none": {}}}}}
+    rename = {f"{name}.vector": "heading"}
+
+    assert "not renamed to heading" in str(client.schema.diff(wanted | {"vectorizer": "none"}, rename=rename))
+    assert "turn the vector into the vector heading" in str(client.schema.diff(wanted, rename=rename))

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 import orjson
 
+from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import (
     COMPUTED_SETTINGS,
     STOPWORDS,
@@ -26,7 +27,14 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import with_marks
 from weaviate.migration.migration_plan import SchemaChange
-from weaviate.migration.renames import may_move, rename_hints, successors, unclear_move, wrong_renames
+from weaviate.migration.renames import (
+    may_move,
+    rename_hints,
+    successors,
+    unclear_move,
+    unused_rename_hints,
+    wrong_renames,
+)
 from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, vector_path, vector_title
 from weaviate.types import is_object
 
@@ -121,6 +129,11 @@ def vector_obstacles(vectors: Collection[str], version: tuple[int, ...]) -> Iter
         yield (
             "before Weaviate 1.31, a class with named vectors can't have vectorizer, vectorIndexType or "
             "vectorIndexConfig: move them into vectorConfig"
+        )
+    elif UNNAMED in vectors and DEFAULT_VECTOR in vectors:
+        yield (
+            "a class can't have both an unnamed vector and one named default: leave one out of the wanted class. "
+            "If the server has that vector, also remove it with --drop, or move it with --rename"
         )
 
 
@@ -331,7 +344,9 @@ class _ClassComparer:
                 self._in_place_since(*_FIRST_WITH_ADDED_VECTORS) if is_empty else "copy",
                 Mismatch("missing vector", vector_title(name)),
             )
-        self._obstacles += vector_obstacles(result, self._version)
+        self._hints += unused_rename_hints(self._wanted, old, new)
+        if result.keys() != old.keys():
+            self._obstacles += vector_obstacles(result, self._version)
         return result
 
     def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:

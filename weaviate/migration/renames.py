@@ -45,6 +45,16 @@ def rename_hints(place: str, omitted: JsonObject, added: JsonObject) -> Iterator
             yield f"{new[0]} starts empty. If it is the new name of {name}, pass --rename {place}{name}={new[0]}."
 
 
+def unused_rename_hints(wanted: WantedClass, old: Collection[str], new: Collection[str]) -> Iterator[str]:
+    """Point out a rename of the unnamed vector that has no effect, because the wanted class still has that vector."""
+    new_name = wanted.renames.get(vector_path(UNNAMED))
+    if UNNAMED in old and UNNAMED in new and new_name in new and new_name not in old:
+        yield (
+            f"The vector is not renamed to {new_name}, because the wanted class still has it. To move its values, "
+            "remove vectorizer, vectorIndexType and vectorIndexConfig from the top level of the class."
+        )
+
+
 def successors(wanted: WantedClass, name: str, old: Collection[str], new: Collection[str]) -> list[str]:
     """Return the wanted vectors that may take the place of the stored vector `name`, or just `name` if none does.
 
