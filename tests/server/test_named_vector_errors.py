@@ -57,6 +57,8 @@ def test_a_write(client, chunk, write):
     [
         ([VECTOR, VECTOR], "has no unnamed vector"),
         ({"contnet": [VECTOR, VECTOR]}, "has no vector named 'contnet'"),
+        ({"default": [VECTOR, VECTOR]}, "has no vector named 'default'"),
+        ([[VECTOR, VECTOR], [VECTOR]], 'multi-vectors need a name: pass them as vector={"name": ...}'),
         ({"content": [VECTOR, [1.0]]}, "vector['content'][0] has 2 and vector['content'][1] has 1"),
     ],
 )

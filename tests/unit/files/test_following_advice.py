@@ -3,6 +3,7 @@
 import json
 import re
 
+import pyarrow as pa
 import pytest
 
 import weaviate
@@ -249,3 +250,17 @@ def test_a_taken_uuid_is_changed_by_an_update(books):
     books.client.data_object.update(article)
 
     assert stored(books, article)["properties"] == {"title": "Waves"}
+
+
+def test_a_name_for_a_series_of_multi_vectors_with_gaps(books):
+    tokens = [[[1.0, 2.0]], [[3.0, 4.0], [5.0, 6.0]]]
+    series = pa.array(tokens).to_pandas().reindex([-1, 0, 1, 2])  # NaN, two arrays of arrays, and NaN
+    rows = [{"n": n} for n in range(4)]
+    with pytest.raises(ValueError, match="multi-vectors need a name"):
+        books.client.batch.import_objects(rows, "Chunk", vector=series)
+
+    books.client.batch.import_objects(rows, "Chunk", vector={"tokens": series})
+
+    stored = books.client.data_object.iterate("Chunk", include=["vector"])
+    found = {item["properties"]["n"]: item.get("vectors", {}).get("tokens") for item in stored}
+    assert found == {0: None, 1: tokens[0], 2: tokens[1], 3: None}

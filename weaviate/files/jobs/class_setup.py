@@ -17,6 +17,7 @@ from weaviate.connect import operations
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import Note
 from weaviate.files.plan.row_reader import RowReader
+from weaviate.files.sources.given_vectors import has_token_vectors
 from weaviate.files.values.column_names import ALL_NAMED
 from weaviate.files.values.conversions import named_vectors
 from weaviate.types import is_mapping
@@ -147,13 +148,7 @@ def _vector_of_auto_schema() -> Flow[JsonObject]:
 
 def _named_vector(first: Any) -> JsonObject:
     """Return the settings of a named vector without a vectorizer. Its `first` value shows if it is a multi-vector."""
-    if isinstance(first, str):
-        is_multi = first.replace(" ", "").startswith("[[")
-    elif hasattr(first, "shape"):
-        is_multi = sum(size > 1 for size in first.shape) > 1
-    else:
-        is_multi = hasattr(first, "__getitem__") and any(hasattr(row, "__len__") for row in list(first)[:1])
-    settings = {"vectorIndexConfig": {"multivector": {"enabled": True}}} if is_multi else {}
+    settings = {"vectorIndexConfig": {"multivector": {"enabled": True}}} if has_token_vectors(first) else {}
     return {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", **settings}
 
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import DEFAULT_VECTOR, type_name
 from weaviate._core.definitions import UNNAMED, vectors_by_name
 from weaviate._core.hints import describe_vectors, did_you_mean
+from weaviate._core.uuids import is_blank
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -44,7 +45,7 @@ class GivenVectors:
         """Return the first value of each vector, by its name, as an example of its shape."""
         found: JsonObject = {}
         for name, vectors in self.by_name.items():
-            example = next((each for each in vectors if each is not None), None)
+            example = next((each for each in map(_vector_in, vectors) if each is not None), None)
             found |= example if is_mapping(example) else {name: example}
         return found
 
@@ -53,7 +54,7 @@ class GivenVectors:
 
         `from_columns` is what the row's own columns gave, in the same form.
         """
-        vectors = {name: each[number] for name, each in self.by_name.items()}
+        vectors = {name: _vector_in(each[number]) for name, each in self.by_name.items()}
         if from_columns is not None:
             vectors |= from_columns if is_mapping(from_columns) else {UNNAMED: from_columns}
         if len(vectors) == 1 and UNNAMED in vectors:
@@ -61,12 +62,20 @@ class GivenVectors:
         return {name: vector for name, vector in vectors.items() if vector is not None} or None
 
     def check_names(self, definition: JsonObject) -> None:
-        """Raise `ValueError` if a class lacks one of the vectors.
+        """Raise `ValueError` if a class lacks one of the vectors, or if multi-vectors have no name.
 
         The server would reject the rows too, but only after auto-schema has added their properties.
         """
+        if has_token_vectors(self.first().get(UNNAMED)):
+            names = describe_vectors(definition) if definition.get("vectorConfig") else ""
+            raise ValueError(
+                'multi-vectors need a name: pass them as vector={"name": ...}, '
+                f"for a new class or one with a multi-vector of that name. {names}".rstrip()
+            )
         known = vectors_by_name(definition).keys()
-        accepted = {*known, DEFAULT_VECTOR}
+        accepted = set(known)
+        if UNNAMED in known:
+            accepted.add(DEFAULT_VECTOR)
         if len(known) == 1 or DEFAULT_VECTOR in known:
             accepted.add(UNNAMED)
         unknown = [name for name, vector in self.first().items() if vector is not None and name not in accepted]
@@ -87,6 +96,26 @@ class GivenVectors:
             )
 
 
+def has_token_vectors(value: Any) -> bool:
+    """Return True for a multi-vector, which may be a nested list, an array or the text of a cell."""
+    if isinstance(value, str):
+        return value.replace(" ", "").startswith("[[")
+    if hasattr(value, "shape"):
+        return sum(size > 1 for size in value.shape) > 1
+    return hasattr(value, "__getitem__") and any(hasattr(row, "__len__") for row in list(value)[:1])
+
+
+def _vector_in(item: Any) -> Any:
+    """Return the vector in an item of a list or a series, or None.
+
+    pandas has NaN or NA for a missing vector, and an array of arrays for a multi-vector.
+    """
+    if is_blank(item):
+        return None
+    holds_objects = getattr(getattr(item, "dtype", None), "kind", "") == "O"
+    return list(item) if holds_objects else item
+
+
 def _indexable(vectors: Any, name: str) -> Any:
     """Return a list or a matrix in a form whose items are its vectors. Arrays and tensors are not copied."""
     kind = type_name(vectors)
@@ -102,7 +131,7 @@ def _indexable(vectors: Any, name: str) -> Any:
             f"or a function of the row, {kind} was given{fix}"
         )
     items = cast("Any", vectors)
-    if len(items) and not (items[0] is None or is_mapping(items[0]) or _has_items(items[0])):
+    if len(items) and not (_vector_in(items[0]) is None or is_mapping(items[0]) or _has_items(items[0])):
         raise TypeError(
             f"{name} must have one vector for each row, but its first item is {items[0]!r:.80}. "
             "For a single row, put its vector into a list"
