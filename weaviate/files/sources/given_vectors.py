@@ -66,7 +66,8 @@ class GivenVectors:
 
         The server would reject the rows too, but only after auto-schema has added their properties.
         """
-        if has_token_vectors(self.first().get(UNNAMED)):
+        first = self.first()
+        if has_token_vectors(first.get(UNNAMED)):
             names = describe_vectors(definition) if definition.get("vectorConfig") else ""
             raise ValueError(
                 'multi-vectors need a name: pass them as vector={"name": ...}, '
@@ -78,7 +79,7 @@ class GivenVectors:
             accepted.add(DEFAULT_VECTOR)
         if len(known) == 1 or DEFAULT_VECTOR in known:
             accepted.add(UNNAMED)
-        unknown = [name for name, vector in self.first().items() if vector is not None and name not in accepted]
+        unknown = [name for name, vector in first.items() if vector is not None and name not in accepted]
         if known and unknown:
             lacking = f"vector named {unknown[0]!r}" if unknown[0] else "unnamed vector"
             raise ValueError(
@@ -106,7 +107,7 @@ def has_token_vectors(value: Any) -> bool:
 
 
 def _vector_in(item: Any) -> Any:
-    """Return the vector in an item of a list or a series, or None.
+    """Convert an item of a list or a series to a vector. Return None if it is missing.
 
     pandas has NaN or NA for a missing vector, and an array of arrays for a multi-vector.
     """
