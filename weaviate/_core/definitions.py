@@ -102,6 +102,15 @@ def expiry_filter(definition: Mapping[str, Any]) -> str | None:
     return settings.get("deleteOn") if settings.get("enabled") and settings.get("filterExpiredObjects") else None
 
 
+def expiry_property(definition: JsonObject) -> str | None:
+    """Return the date property that a search must select so that the server hides expired objects (`EXPIRED_OBJECTS`).
+
+    Return None if the class does not hide them, or if they expire by a timestamp.
+    """
+    date = expiry_filter(definition)
+    return date if date and date in properties_by_name(definition) else None
+
+
 def replication_factor(definition: Mapping[str, Any]) -> int:
     """Return the replication factor of a class, 1 if it is not set."""
     return section(definition, "replicationConfig").get("factor") or 1

@@ -6,7 +6,7 @@ from contextlib import suppress
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
-from weaviate._core.definitions import expiry_filter, properties_by_name
+from weaviate._core.definitions import expiry_filter, expiry_property
 from weaviate._core.uuids import uuid_number, uuid_spellings
 from weaviate._query.conditions import combined, condition, lone_range, narrowed, read_whole
 from weaviate._query.stages import QueryApi, RightFilter
@@ -217,8 +217,8 @@ class MatchFinder:
             # include expired objects.
             number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)
             definition = self._definition or {}
-            if (date := expiry_filter(definition)) in properties_by_name(definition):
-                properties = [*properties, str(date)]  # for `EXPIRED_OBJECTS`
+            if date := expiry_property(definition):
+                properties = [*properties, date]  # for `EXPIRED_OBJECTS`
         rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, properties)
         if len(rows) <= limit < number <= _SAMPLE:
             # A count can also include the old versions of one object, which no smaller range would leave out.

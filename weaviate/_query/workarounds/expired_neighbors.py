@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter
+from weaviate._core.definitions import expiry_filter, expiry_property
 from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.conditions import METADATA, by_uuids, narrowed, operators_in
+from weaviate._query.conditions import by_uuids, narrowed, operators_in
 from weaviate._query.look_ups import UUID, uuids_of
 from weaviate._query.query_nodes import calls_models
 from weaviate.gql.document import fields_of
@@ -125,8 +125,9 @@ def _expiry_dates(request: ClassRequest, definition: JsonObject) -> list[str]:
 
     Without the class definition, these are all plain properties of the request: see `server_faults.EXPIRED_OBJECTS`.
     """
-    if date := expiry_filter(definition):
-        return [] if date in METADATA else [date]
+    if expiry_filter(definition):
+        date = expiry_property(definition)
+        return [date] if date else []
     return [field.name.value for field in (*fields_of(request.given), *request.hidden) if field.selection_set is None]
 
 

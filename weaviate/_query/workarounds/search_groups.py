@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import orjson
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, is_reference, properties_by_name, section
+from weaviate._core.definitions import expiry_property, is_reference, properties_by_name, section
 from weaviate._query.class_request import HIDDEN, Workaround, rows_of
 from weaviate._query.conditions import by_uuids, listed
 from weaviate._query.distance_searches import UUID, selecting
@@ -133,7 +133,7 @@ class KeywordGroups(Workaround):
             selection = f"{name} {{ {' '.join(fragments)} }}"
             yield from self.server.check_permission(selection)  # the plain request does not read the targets
         definition = yield from self.server.definition()
-        if (date := expiry_filter(definition)) in properties_by_name(definition):
+        if date := expiry_property(definition):
             selection += f" {date}"  # without it, expired objects would fill the groups: see `EXPIRED_OBJECTS`
         # Unknown names are sent too, so that they fail as they do in any other query.
         unknown = _unknown_fields(_class_field(request), definition)
@@ -193,7 +193,7 @@ def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
 
 
 def _unknown_fields(query: SelectedField, definition: JsonObject) -> list[SelectedField]:
-    """Return the fields of a query with a name that the class or its groups lack, such as a misspelled property."""
+    """Return the selected fields that don't exist, such as a misspelled property."""
     known = {*properties_by_name(definition), "__typename"}
     if all(field.name in names for path, names in _GROUP_NAMES.items() for field in _below(query.fields, *path)):
         known.add(_ADDITIONAL.name)

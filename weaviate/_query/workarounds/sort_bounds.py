@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, properties_by_name, section
+from weaviate._core.definitions import expiry_filter, expiry_property, properties_by_name, section
 from weaviate._query.conditions import (
     METADATA,
     VALUE_KEYS,
@@ -91,8 +91,7 @@ class IndexedProperty(NamedTuple):
 
     def filtered(self, request: ClassRequest, more: JsonObject) -> ClassRequest:
         """Return the request narrowed by the filter `more`, without changing whether expired objects are hidden."""
-        date = expiry_filter(self.definition)
-        if request.where is None and date is not None and date not in METADATA:
+        if request.where is None and (date := expiry_property(self.definition)):
             request = request.selecting([date])  # `EXPIRED_OBJECTS` affects only queries with a filter
         return request.changed(where=narrowed(request.where, more))
 
