@@ -11,7 +11,7 @@ import weaviate
 from tests.local_mode import BACK_ENDS, IN_PROCESS
 from tests.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.exceptions import MigrationError, ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 
 ONE, TWO, THREE = (str(UUID(int=number)) for number in (1, 2, 3))
 OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
@@ -279,14 +279,19 @@ def test_no_class_can_have_the_name_of_an_alias(client, name):
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="other programs need a URL")
-def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, weaviate_url):
+def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, back_end, weaviate_url):
     client.schema.create_class({"class": name, "properties": typed(words="int")})
     acknowledged, stop = [client.data_object.create({"words": 1}, name, vector=[1.0, 2.0])], threading.Event()
+    refusals = [UnexpectedStatusCodeException]
+    if back_end.version == "1.24":
+        # If the class is deleted just after a write was validated, the server panics and sends an empty response.
+        # https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/objects/add.go#L127-L134
+        refusals.append(ResponseCannotBeDecodedException)
 
     def write():
         with weaviate.Client(weaviate_url) as other:
             while not stop.wait(0.01):
-                with suppress(UnexpectedStatusCodeException):
+                with suppress(*refusals):
                     acknowledged.append(other.data_object.create({"words": 1}, name, vector=[1.0, 2.0]))
 
     with ThreadPoolExecutor() as pool:
