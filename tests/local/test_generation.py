@@ -20,10 +20,15 @@ def additional(query, name):
 
 
 @pytest.fixture(params=["graphql", "search"])
-def query(request):
+def served(request):
     config = weaviate.Config(query_api=request.param)
     with serve(grpc_port=None) as server, weaviate.Client(server.url, additional_config=config) as client:
-        yield articles(client)
+        yield client
+
+
+@pytest.fixture
+def query(served):
+    return articles(served)
 
 
 def test_a_server_returns_the_filled_prompts(query):
@@ -48,6 +53,39 @@ def test_reranking_sorts_the_page(query):
         ("The sea", [{"score": 0.5}]),
         ("Bread & salt", [{"score": 0}]),
     ]
+
+
+def first_group(client, search, module):
+    articles(client)
+    group_by = 'groupBy: {path: ["title"], groups: 1, objectsPerGroup: 1}'
+    fields = f"_additional {{group {{hits {{title}}}} {module}}}"
+    (row,) = client.query.raw(f"{{Get {{Article({search}, {group_by}) {{{fields}}}}}}}")["data"]["Get"]["Article"]
+    return row["_additional"]
+
+
+@pytest.mark.parametrize(
+    ("search", "objects"),
+    [
+        ('bm25: {query: "sea tides"}', '[{"title":"Sea tides"},{"title":"The sea"}]'),
+        ('hybrid: {query: "sea tides", vector: [1, 2]}', '[{"title":"Sea tides"}]'),
+        ("nearVector: {vector: [1, 2]}", '[{"title":"Sea tides"}]'),
+    ],
+)
+def test_only_a_keyword_search_runs_its_task_before_it_groups(served, search, objects):
+    task = 'generate(groupedResult: {task: "Compare", properties: ["title"]}) {groupedResult}'
+
+    assert first_group(served, search, task)["generate"] == {"groupedResult": f"Compare: {objects}"}
+
+
+@pytest.mark.parametrize(
+    ("search", "title", "score"),
+    [
+        ('bm25: {query: "bread salt sea"}', "Sea tides", 1),
+        ('hybrid: {query: "bread salt sea", vector: [1, 0]}', "Bread & salt", 0),
+    ],
+)
+def test_only_a_keyword_search_reranks_before_it_groups(served, search, title, score):
+    assert first_group(served, search, RERANK) == {"group": {"hits": [{"title": title}]}, "rerank": [{"score": score}]}
 
 
 def test_an_object_without_the_property_has_an_error_of_its_own():

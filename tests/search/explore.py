@@ -107,7 +107,7 @@ def compare(server: Server, query: str) -> str:
             return f"needs GraphQL: {answer['needs GraphQL']}"
         paid = Counter(call for call in server.calls if call != "embed")
         graphql = server.ask_graphql(query)
-        if "error" in graphql:
+        if "error" in graphql or fails_for_relative_scores(query, graphql):
             return "GraphQL failed"
         if more := paid - Counter(server.calls):
             found = f"messages cost more: {dict(more)}"
@@ -118,6 +118,12 @@ def compare(server: Server, query: str) -> str:
         if found is None:
             return "equal, with modules" if paid else "equal"
     return f"different: {found}"
+
+
+def fails_for_relative_scores(query: str, graphql: dict[str, Any]) -> bool:
+    """Return True if the server took its marker for "all within a distance", which is -2, for a limit."""
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_combine_multi_target.go#L177-L181
+    return "relativeScore" in query and "slice bounds out of range [:-2]" in str(graphql.get("errors"))
 
 
 def parse_arguments() -> argparse.Namespace:

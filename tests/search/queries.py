@@ -91,6 +91,8 @@ def gets(draw: st.DrawFn) -> str:
         for threshold in ("certainty", "distance"):  # equally near objects come in another order with them
             arguments[way].pop(threshold, None)
         selection = f"_additional{{group{{{draw(groups(name))}}} {draw(modules(name))}}}"
+        if way == "bm25" and "groupedResult:" in selection:
+            arguments["groupBy"]["path"] = ["title"]  # GraphQL loses the text if the best result has no such value
         return f"Get{{{call(name, arguments, selection)}}}"
     below = draw(st.sampled_from(["", "", "id", "creationTimeUnix id", "vector"]))
     return f"Get{{{call(name, arguments, draw(selections(name, way, below)))}}}"

@@ -14,6 +14,7 @@ from tests.servers import NEWEST
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 QUERY = "{Get{Article{title}}}"
+TASK = 'generate(groupedResult: {task: "Sum up", properties: ["title"]}) {groupedResult}'
 
 
 @pytest.fixture(scope="module")
@@ -45,6 +46,52 @@ def test_an_object_without_the_multi_vector_is_not_within_a_certainty(filled):
 
     assert len(filled.ask_messages(query)["data"]["Get"]["Photo"]) == 2
     assert compare(filled, query) == "equal"
+
+
+def first_group(ask, search, module, by="title"):
+    group_by = f'groupBy: {{path: ["{by}"], groups: 1, objectsPerGroup: 1}}'
+    fields = f"_additional {{group {{hits {{title}}}} {module}}}"
+    (row,) = ask(f"{{Get {{Scene({search}, {group_by}) {{{fields}}}}}}}")["data"]["Get"]["Scene"]
+    return row["_additional"]
+
+
+@pytest.mark.parametrize(("page", "count"), [("", 12), ("limit: 3, offset: 1", 3), ("autocut: 1", 1)])
+def test_the_task_of_a_grouped_keyword_search_reads_all_results(filled, page, count):
+    search = f'bm25: {{query: "scene xx"}} {page}'
+
+    group = first_group(filled.ask_messages, search, TASK)
+
+    assert group["generate"]["groupedResult"].count('"title"') == count
+    assert group == first_group(filled.ask_graphql, search, TASK)
+
+
+def test_a_keyword_search_reranks_before_it_groups(filled):
+    search, rerank = 'bm25: {query: "scene xx"}', 'rerank(property: "title", query: "x") {score}'
+    best, *_ = filled.ask_graphql(f"{{Get {{Scene({search}) {{title _additional {{{rerank}}}}}}}}}")["data"]["Get"][
+        "Scene"
+    ]
+
+    for ask in filled.ask_graphql, filled.ask_messages:
+        assert first_group(ask, search, rerank)["group"]["hits"] == [{"title": best["title"]}]
+        assert first_group(ask, search, "")["group"]["hits"] != [{"title": best["title"]}]
+
+
+def test_graphql_loses_the_text_of_a_task_if_the_best_result_is_in_no_group(filled):
+    search = 'bm25: {query: "scene xxx"}'  # this scene has no note
+
+    assert first_group(filled.ask_graphql, search, TASK, by="note")["generate"] is None
+    assert first_group(filled.ask_messages, search, TASK, by="note")["generate"]["groupedResult"].startswith("Sum up")
+
+
+@pytest.mark.parametrize(("limit", "outcome"), [("", "GraphQL failed"), ("limit: 10", "equal")])
+def test_graphql_needs_a_limit_for_relative_scores_within_a_distance(filled, limit, outcome):
+    targets = '{combinationMethod: relativeScore, targetVectors: ["near", "many"], weights: {near: 1, many: 2}}'
+    vectors = "{near: [0.1, -0.25, 0.1], many: [[[-0.25, 0.1]]]}"
+    near = f"{{distance: 1.5, targets: {targets}, vectorPerTarget: {vectors}}}"
+    query = f"{{Get {{Photo(nearVector: {near} {limit}) {{title}}}}}}"
+
+    assert filled.ask_messages(query)["data"]["Get"]["Photo"] == [{"title": "photo 5"}, {"title": "photo 3"}]
+    assert compare(filled, query) == outcome
 
 
 def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):

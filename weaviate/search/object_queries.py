@@ -7,6 +7,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import omit
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.message_tables import INSTALLED
@@ -268,10 +269,20 @@ class GetTranslation:
             if hits:
                 hits[0][1].add_metadata(**moved)
         if hits and "grouped" in modules:
-            yield from calls.generate_for_all(hits, modules["grouped"])
+            uuids = yield from self._uuids_for_task(hits)
+            yield from calls.generate_for_all(uuids, modules["grouped"], hits[0][1])
         if hits and "single" in modules:
             yield from calls.generate_for_each(hits, modules["single"])
         return [result for _, result in hits]
+
+    def _uuids_for_task(self, hits: list[Hit]) -> Flow[list[str]]:
+        """Return the uuids of the objects that the grouped task reads."""
+        if "groupBy" not in self._options or "bm25Search" not in self._search:
+            return [uuid for uuid, _ in hits]
+        # A keyword search generates before it forms groups, so its task also reads the results that are in no group.
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L249-L257
+        options = omit(dict(self._options), "groupBy", "rerank")
+        return (yield from self._find_uuids(self._limits, offset=self._offset, **options))
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search with `_send_with_limits`, and return its reply.

@@ -152,7 +152,7 @@ class SearchCall:
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
         """Run the search, and return its results in groups, as `group_by` specifies."""
         if not self.kind.startswith("near"):
-            return group_by_words(self.rows(), group_by, self.collection)
+            return group_by_words(self.rows(), group_by, self.collection, is_hybrid=self.kind == "hybrid")
         if self.mmr is not None or self.request["boost"] is not None:
             return group_by_property(self.rows(), group_by, self.collection)
         return [each for each in self.search(self.offset, self.limit, group_by) if isinstance(each, RowGroup)]

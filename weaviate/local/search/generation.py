@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from math import isfinite
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, value_text
 from weaviate.local.modules import require_function
-from weaviate.local.search.grouping import RowGroup, first_row
+from weaviate.local.search.grouping import RowGroup, first_row, group_by_words, keyword_results_of
 from weaviate.local.search.result_rows import GeneratorOutput, Row
 from weaviate.types import is_list, is_object
 
@@ -34,6 +34,10 @@ def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[st
         return []
     if not (name := argument.get("property")):
         raise Refusal("rerank needs a property")
+    if ungrouped := keyword_results_of(results):
+        rows = rerank(server, ungrouped.rows, argument)
+        groups = group_by_words(rows, ungrouped.group_by, rows[0].collection, is_hybrid=False)
+        return cast("list[ResultT]", [replace(group, rerank_score=group.hits[0].rerank_score) for group in groups])
     values = [first_row(each).stored.properties.get(name) for each in results]
     texts = [value if isinstance(value, str) else "" for value in values]
     scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument.get("query") or "", texts)
@@ -52,12 +56,19 @@ def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[
     for position, result in enumerate(results):
         texts: dict[str, GeneratorOutput] = {}
         if position == 0 and grouped.get("task") is not None:
-            objects = [_property_texts(first_row(each), grouped.get("properties") or ()) for each in results]
+            objects = [_property_texts(row, grouped.get("properties") or ()) for row in _rows_for_task(results)]
             texts["groupedResult"] = _answer(generator, _filled_task(grouped["task"], objects))
         if single.get("prompt") is not None:
             texts["singleResult"] = _single_result(generator, single["prompt"], _property_texts(first_row(result)))
         extended.append(replace(result, generated=texts))
     return extended
+
+
+def _rows_for_task(results: Sequence[Row | RowGroup]) -> Sequence[Row]:
+    """Return the rows that a grouped task reads. Except in a keyword search, a group counts with its first hit."""
+    if ungrouped := keyword_results_of(results):
+        return ungrouped.rows
+    return [first_row(each) for each in results]
 
 
 def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:

@@ -34,11 +34,25 @@ class RowGroup:
     by_score: bool = False
     rerank_score: float | None = None
     generated: Mapping[str, GeneratorOutput] | None = None
+    keyword_results: KeywordResults | None = None
 
     @property
     def distances(self) -> list[float]:
         """The distances of the hits. After a keyword or hybrid search, only the first hit counts, as on servers."""
         return [hit.distance or 0.0 for hit in self.hits[: 1 if self.by_score else None]]
+
+
+@dataclass(frozen=True, slots=True)
+class KeywordResults:
+    """All results of a grouped keyword search. Servers rerank them, and run a grouped task, before they form groups."""
+
+    rows: Sequence[Row]
+    group_by: Mapping[str, Any]
+
+
+def keyword_results_of(results: Sequence[Row | RowGroup]) -> KeywordResults | None:
+    """Return the results before grouping if these are the groups of a keyword search, or else None."""
+    return results[0].keyword_results if results and isinstance(results[0], RowGroup) else None
 
 
 def first_row(result: Row | RowGroup) -> Row:
@@ -52,7 +66,9 @@ def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collecti
     return _groups(rows, definition["name"], group_by, lambda row: _group_names(row, definition) or [""])
 
 
-def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
+def group_by_words(
+    rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection, *, is_hybrid: bool
+) -> list[RowGroup]:
     """Group the results of a keyword or hybrid search by the whole value of a property.
 
     As on the server, objects without a value are dropped, and an unknown property gives no groups.
@@ -64,7 +80,8 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
     groups = _groups(rows, definition["name"], group_by, lambda row: _group_names(row, definition))
     if groups and not is_grouped_by_server(definition):
         rows[0].store.faults.append(server_faults.KEYWORD_GROUPS.about(definition["name"]))
-    return [replace(group, by_score=True) for group in groups]
+    keyword_results = None if is_hybrid else KeywordResults(rows, group_by)
+    return [replace(group, by_score=True, keyword_results=keyword_results) for group in groups]
 
 
 def _property_name(group_by: Mapping[str, Any]) -> str:

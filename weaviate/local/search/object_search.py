@@ -356,7 +356,9 @@ class ObjectSearch:
         """Apply `groupBy`, if the query has it, to the results of a keyword or hybrid search."""
         self.check_references(rows)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
-        return rows if group_by is None else grouping.group_by_words(rows, group_by, self.collection)
+        if group_by is None:
+            return rows
+        return grouping.group_by_words(rows, group_by, self.collection, is_hybrid=self.arguments.get("bm25") is None)
 
     def merged(self, rows: list[Row]) -> list[Row]:
         """Apply the argument `group`, if the query has it, which reduces rows with similar vectors to one row."""
