@@ -6,6 +6,7 @@ import weaviate
 from weaviate.local import echo_generator, serve
 
 ARTICLES = [{"title": "Bread & salt", "year": 1962}, {"title": "The sea", "tags": ["a", "b"]}, {"title": "Sea tides"}]
+TASK = 'generate(groupedResult: {task: "Compare", properties: ["title"]}) {groupedResult}'
 RERANK = 'rerank(property: "title", query: "sea tides") { score }'
 
 
@@ -72,9 +73,7 @@ def first_group(client, search, module):
     ],
 )
 def test_only_a_keyword_search_runs_its_task_before_it_groups(served, search, objects):
-    task = 'generate(groupedResult: {task: "Compare", properties: ["title"]}) {groupedResult}'
-
-    assert first_group(served, search, task)["generate"] == {"groupedResult": f"Compare: {objects}"}
+    assert first_group(served, search, TASK)["generate"] == {"groupedResult": f"Compare: {objects}"}
 
 
 @pytest.mark.parametrize(
@@ -86,6 +85,13 @@ def test_only_a_keyword_search_runs_its_task_before_it_groups(served, search, ob
 )
 def test_only_a_keyword_search_reranks_before_it_groups(served, search, title, score):
     assert first_group(served, search, RERANK) == {"group": {"hits": [{"title": title}]}, "rerank": [{"score": score}]}
+
+
+def test_the_task_of_a_grouped_keyword_search_ignores_the_order_of_the_reranker(served):
+    group = first_group(served, 'bm25: {query: "bread salt tides"}', f"{RERANK} {TASK}")
+
+    assert group["group"]["hits"] == [{"title": "Sea tides"}]
+    assert group["generate"]["groupedResult"] == r'Compare: [{"title":"Bread \u0026 salt"},{"title":"Sea tides"}]'
 
 
 def test_an_object_without_the_property_has_an_error_of_its_own():

@@ -28,6 +28,7 @@ class Server:
     """A server that has both APIs, and a client for each. `calls` are those of its modules."""
 
     def __init__(self, url: str, calls: list[str] | None = None) -> None:
+        self.url = url
         self.calls = [] if calls is None else calls
         self.transport = RecordingTransport(HttpTransport(ServerUrl.parse(url)))
         self._graphql = weaviate.Client(url, additional_config=weaviate.Config(query_api="graphql"))

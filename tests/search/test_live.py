@@ -65,6 +65,14 @@ def test_the_task_of_a_grouped_keyword_search_reads_all_results(filled, page, co
     assert group == first_group(filled.ask_graphql, search, TASK)
 
 
+@pytest.mark.parametrize("task", ['{task: "fail"}', '{task: "Sum up", properties: ["unknown"]}'])
+def test_the_groups_of_a_keyword_search_outlast_a_failed_task(filled, task):
+    group = first_group(filled.ask_messages, 'bm25: {query: "scene xx"}', f"generate(groupedResult: {task}) {{error}}")
+
+    assert group["group"]["hits"] == [{"title": "scene xx"}]
+    assert group["generate"]["error"]
+
+
 def test_a_keyword_search_reranks_before_it_groups(filled):
     search, rerank = 'bm25: {query: "scene xx"}', 'rerank(property: "title", query: "x") {score}'
     best, *_ = filled.ask_graphql(f"{{Get {{Scene({search}) {{title _additional {{{rerank}}}}}}}}}")["data"]["Get"][
@@ -81,6 +89,15 @@ def test_graphql_loses_the_text_of_a_task_if_the_best_result_is_in_no_group(fill
 
     assert first_group(filled.ask_graphql, search, TASK, by="note")["generate"] is None
     assert first_group(filled.ask_messages, search, TASK, by="note")["generate"]["groupedResult"].startswith("Sum up")
+
+
+@pytest.mark.parametrize("rerank", ["", 'rerank(property: "title", query: "x") {score}'])
+def test_a_default_client_gets_the_text_that_graphql_loses(filled, rerank):
+    with weaviate.Client(filled.url) as client:
+        query = client.query.get("Scene").with_bm25("scene xxx").with_group_by(["note"], 1, 1)
+        (row,) = query.with_additional(f"group {{id}} {TASK} {rerank}").do()["data"]["Get"]["Scene"]
+
+    assert row["_additional"]["generate"]["groupedResult"].count('"title"') == 12
 
 
 @pytest.mark.parametrize(("limit", "outcome"), [("", "GraphQL failed"), ("limit: 10", "equal")])

@@ -80,14 +80,13 @@ class ModuleCalls:
             error = None if found else f"the object {uuid} was deleted before its text was generated"
             add_generated(result, single=found[0].generated if found else {}, error=error)
 
-    def generate_for_all(self, uuids: Sequence[str], grouped: AnyDict, first: FoundObject) -> Flow[None]:
-        """Run a grouped task on these objects, in their order. Store the text or the error in the result `first`."""
-        wanted = dict.fromkeys(uuids)
-        stored = yield from self._search(wanted, properties=_ALL_PROPERTIES)
+    def generate_for_all(self, hits: list[Hit], grouped: AnyDict) -> Flow[None]:
+        """Run a grouped task on all hits, in their order, and store the text or the error in the first hit."""
+        stored = yield from self._search(dict(hits), properties=_ALL_PROPERTIES)
         values = {result.uuid: result.values for result in stored["results"]}
-        objects = [values[uuid] for uuid in wanted if uuid in values]
+        objects = [values[uuid] for uuid in dict(hits) if uuid in values]
         if not objects:
-            add_generated(first, error="the objects were deleted before their text was generated")
+            add_generated(hits[0][1], error="the objects were deleted before their text was generated")
             return
         message = yield from self.grouped_task(grouped, objects[0])
         if examples := distinguishing_properties(objects):
@@ -97,7 +96,7 @@ class ModuleCalls:
             reply = yield from self._search(values, **message)
         except RefusedCall as refused:
             reply = {"generativeError": generation_error(refused)}
-        add_grouped(first, reply)
+        add_grouped(hits[0][1], reply)
 
     def grouped_task(self, grouped: AnyDict, plain: Collection[str] | None = None) -> Flow[JsonObject]:
         """Return the message fields for a grouped task: `generative`, and the `properties` that the task reads.

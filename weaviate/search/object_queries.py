@@ -184,6 +184,7 @@ class GetTranslation:
             "all objects within a distance": self._asks_for_all,
             "hybrid search by a multi-vector": has_multi_vector(self._search.get("hybridSearch", {})),
             "several messages": self._selected.size > 1 or bool(self._sort and self._has_search),
+            "a task before groups": self._runs_task_before_groups(),
             "modules after the search": bool(self._modules),
         }
 
@@ -268,21 +269,29 @@ class GetTranslation:
             hits = yield from calls.rerank(hits, modules["rerank"])
             if hits:
                 hits[0][1].add_metadata(**moved)
-        if hits and "grouped" in modules:
-            uuids = yield from self._uuids_for_task(hits)
-            yield from calls.generate_for_all(uuids, modules["grouped"], hits[0][1])
+        if hits and self._runs_task_before_groups():
+            yield from self._generate_without_groups(hits[0][1])
+        elif hits and "grouped" in modules:
+            yield from calls.generate_for_all(hits, modules["grouped"])
         if hits and "single" in modules:
             yield from calls.generate_for_each(hits, modules["single"])
         return [result for _, result in hits]
 
-    def _uuids_for_task(self, hits: list[Hit]) -> Flow[list[str]]:
-        """Return the uuids of the objects that the grouped task reads."""
-        if "groupBy" not in self._options or "bm25Search" not in self._search:
-            return [uuid for uuid, _ in hits]
-        # A keyword search generates before it forms groups, so its task also reads the results that are in no group.
+    def _runs_task_before_groups(self) -> bool:
+        """Return True for a grouped keyword search with a grouped task, which also reads the results in no group."""
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L249-L257
+        return "grouped" in self._modules and "groupBy" in self._options and "bm25Search" in self._search
+
+    def _generate_without_groups(self, first: FoundObject) -> Flow[None]:
+        """Run the grouped task in a search without groups and reranker. Store the text or the error in `first`."""
+        task = yield from self._calls().grouped_task(self._modules["grouped"])
         options = omit(dict(self._options), "groupBy", "rerank")
-        return (yield from self._find_uuids(self._limits, offset=self._offset, **options))
+        message = {**self._scope, **self._search, **options, **task, "offset": self._offset, "metadata": {"uuid": True}}
+        try:
+            reply = yield from self._send(self._limits, message)
+        except RefusedCall as refused:  # the task names only unknown properties
+            reply = {"generativeError": generation_error(refused)}
+        add_grouped(first, reply)
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search with `_send_with_limits`, and return its reply.

@@ -51,6 +51,7 @@ FIRST_CHOICE = {
     "hybrid search by a multi-vector": "messages",  # GraphQL does not have this search
     "new fields": "messages",  # the fields of newer servers, with `Client(api=...)`
     "all objects within a distance": "messages",  # GraphQL truncates the results
+    "a task before groups": "messages",  # GraphQL loses the text unless the best result is the first hit of a group
     "several or invalid queries": "graphql",  # one request, and the server's own errors
     "several messages": "graphql",  # one request
     "modules after the search": "graphql",  # fewer requests

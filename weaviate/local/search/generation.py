@@ -37,7 +37,11 @@ def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[st
     if ungrouped := keyword_results_of(results):
         rows = rerank(server, ungrouped.rows, argument)
         groups = group_by_words(rows, ungrouped.group_by, rows[0].collection, is_hybrid=False)
-        return cast("list[ResultT]", [replace(group, rerank_score=group.hits[0].rerank_score) for group in groups])
+        # A grouped task still reads the results in the order of the search.
+        scored = [
+            replace(group, rerank_score=group.hits[0].rerank_score, keyword_results=ungrouped) for group in groups
+        ]
+        return cast("list[ResultT]", scored)
     values = [first_row(each).stored.properties.get(name) for each in results]
     texts = [value if isinstance(value, str) else "" for value in values]
     scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument.get("query") or "", texts)
