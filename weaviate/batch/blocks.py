@@ -35,6 +35,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from weaviate.batch.engine import Engine, calling_back
 from weaviate.batch.failures import Failure, Report
 from weaviate.batch.queue import CallerResults
+from weaviate.batch.worker_exit import unwatch_worker, watch_worker
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable
@@ -102,6 +103,8 @@ class Blocks(Generic[EngineT]):
         self._latest = self.configured = shared.settings
         self._offered: BatchSettings | None = None  # from a `client.batch(...)` call that no block has used yet
         self.have_overlapped = False
+        self._inherited: set[Block] = set()  # the blocks that were open at a fork. A worker never ends them
+        self._is_flushed = True  # True until the first item after a flush is added
         _instances.add(self)
 
     def __del__(self) -> None:
@@ -118,6 +121,8 @@ class Blocks(Generic[EngineT]):
         self._open = {block: engine for block, engine in self._open.items() if block in _entered.get()}
         self._first = self._first if self._first in self._open else None
         self._history = Report()
+        self._inherited = set(self._open)
+        self._is_flushed = True
         for block in self._in_context():
             block.report = Report()
             block.earlier = 0
@@ -141,6 +146,10 @@ class Blocks(Generic[EngineT]):
         If two `with` blocks were ever open at the same time (`have_overlapped`), the caller must call `added` after it
         has added the item.
         """
+        if self._is_flushed:
+            self._is_flushed = False
+            if self._inherited.issuperset(self._open):  # no block will flush this item
+                watch_worker()
         if not self.have_overlapped:
             entered = _entered.get()
             if not entered or entered[-1] is self._first or entered[-1].is_outdated:
@@ -165,6 +174,11 @@ class Blocks(Generic[EngineT]):
             block = self._known_block(bound) or (self._fallback_block() if len(self._open) == 1 else None)
             if block is None or self._open[block] is not engine:
                 self._unowned.add(engine)
+
+    def flushed(self) -> None:
+        """Record a flush. A worker process is no longer watched then, until an item is added outside of a block."""
+        for blocks in list(_instances) if unwatch_worker() else [self]:
+            blocks._is_flushed = True
 
     def sending(self, uuids: Iterable[str], tenant: str | None, bound: Block | None) -> list[EngineT]:
         """Return the engines of other blocks that have an object with one of these uuids queued or in flight."""

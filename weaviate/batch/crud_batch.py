@@ -12,6 +12,7 @@ from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.failures import report_failures
 from weaviate.batch.items import beacon_uuids, content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
+from weaviate.batch.senders import Senders
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
     DEFAULT_RETRIES,
@@ -74,6 +75,7 @@ class Batch(BatchState[ThreadEngine]):
         self._connection = connection
         self._blocks = Blocks(ThreadEngine(connection, BatchSettings(default_creation_time(connection))))
         self._block = None
+        self._senders = Senders(connection) if connection.header_functions else None
         self._shards: dict[Shard, None] = {}
         self._last_shard: tuple[str, str | None] = ("", None)
 
@@ -178,6 +180,7 @@ class Batch(BatchState[ThreadEngine]):
         If an earlier request or callback failed, this call raises that error and does not add the object. The object is
         then listed in `failed_objects` until you add it again.
         """
+        sender = None if self._senders is None else self._connection.drive(self._senders.identify())
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         engine.wait_for_room()
@@ -210,7 +213,7 @@ class Batch(BatchState[ThreadEngine]):
         if self._last_shard != (name, tenant):
             self._last_shard = (name, tenant)
             self._shards[Shard(name, tenant)] = None
-        engine.queue.add("object", name, identity, tenant, payload, None, plain, targets)
+        engine.queue.add("object", name, identity, tenant, payload, None, plain, targets, sender)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
         if kind is not dict:
@@ -243,6 +246,7 @@ class Batch(BatchState[ThreadEngine]):
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
         reference is then listed in `failed_references` until you add it again.
         """
+        sender = None if self._senders is None else self._connection.drive(self._senders.identify())
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         engine.wait_for_room()
@@ -261,7 +265,7 @@ class Batch(BatchState[ThreadEngine]):
             engine.queue.withdraw(key)
         if engine.errors:
             self._raise_before_adding(engine, "reference", name, source, tenant, payload, key)
-        engine.queue.add("reference", name, source, tenant, payload, target)
+        engine.queue.add("reference", name, source, tenant, payload, target, sender=sender)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
         engine.send_full()
@@ -511,6 +515,7 @@ class Batch(BatchState[ThreadEngine]):
             return []
         Warnings.manual_batching()
         results = self._engine.send_all(kind)
+        self._blocks.flushed()
         self._engine.raise_errors(_SEE_FAILED)
         return results
 
@@ -524,6 +529,7 @@ class Batch(BatchState[ThreadEngine]):
         until = None if timeout is None else self._connection.clock() + timeout
         left = self._flush_others(self._blocks.unowned(self._block), until)
         left += engine.flush(until)
+        self._blocks.flushed()
         self._raise_errors(engine)
         return left or None
 

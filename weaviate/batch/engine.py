@@ -260,13 +260,15 @@ class Engine:
         finally:
             self.queue.release(items)
 
-    def _steps(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Steps[Result]:
-        """Send items that were taken from the queue, and return the result.
+    def _steps(
+        self, connection: BaseConnection, items: list[Item], until: float | None = None, *, keep_results: bool = False
+    ) -> Steps[Result]:
+        """Send items that were taken from the queue over `connection`, and return the result.
 
         If no request failed and `until` is None, also poll the load of the nodes, at most once in `POLL_SECONDS`.
         """
         delivery = Delivery(
-            self.connection,
+            connection,
             self.queue,
             self.sizer,
             self.settings,
@@ -357,8 +359,14 @@ def warn_of_loss(number: int, when: str) -> None:
     )
 
 
+def unfinished_items() -> int:
+    """Return the number of items that are queued or in flight in all batches of this process. This takes no lock."""
+    return sum(engine.queue.number_unfinished() for engine in list(_engines) if not engine.queue.is_abandoned)
+
+
 @atexit.register
-def _at_exit() -> None:
+def end_program() -> None:
+    """Send the remaining items of all batches, and log the number of those that were not stored."""
     end = time.monotonic() + EXIT_SECONDS
     for engine in list(_engines):
         if lost := engine.end(max(0.0, end - time.monotonic())):

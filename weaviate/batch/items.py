@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from typing_extensions import TypeIs
 
     from weaviate.batch.payloads import Kind
+    from weaviate.batch.senders import Sender
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.types import JsonObject, Vector, VectorInput
@@ -334,6 +335,7 @@ class Item:
     * `target` is the object that a reference points to: its class name, if one was given, and its uuid.
     * `plain` is False if the payload contains text that could be mistaken for an item result in a response.
     * `refers_to` has the uuids of the objects that the properties of an object refer to.
+    * `sender` is the caller that added the item. It is None unless the client has a function for credentials.
     * `doubtful` is True after a request that left it unclear whether the item was stored.
     """
 
@@ -346,6 +348,7 @@ class Item:
     target: tuple[str | None, str] | None = None
     plain: bool = True
     refers_to: Sequence[str] = ()
+    sender: Sender | None = None
     attempts: int = 0
     state: State = State.PENDING
     doubtful: bool = False

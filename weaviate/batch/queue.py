@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from weaviate.batch.payloads import Kind
+    from weaviate.batch.senders import Sender
     from weaviate.batch.sizing import Sizer
 
 
@@ -76,21 +77,28 @@ class ItemQueue:
         target: tuple[str | None, str] | None = None,
         plain: bool = True,
         refers_to: Sequence[str] = (),
+        sender: Sender | None = None,
     ) -> None:
         """Append an object or reference to the queue. `Item` describes the arguments."""
         with self._lock:
             self.last_sequence += 1
-            item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain, refers_to)
+            item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain, refers_to, sender)
             size = len(payload)
             self._waiting_bytes[kind] += size
             self._unfinished[item.sequence] = item
             self._waiting[kind].append(item)
 
-    def add_objects(self, class_name: str, tenant: str | None, encoded: Sequence[tuple[str, bytes, bool]]) -> None:
+    def add_objects(
+        self,
+        class_name: str,
+        tenant: str | None,
+        encoded: Sequence[tuple[str, bytes, bool]],
+        sender: Sender | None = None,
+    ) -> None:
         """Append several objects of one class and tenant. Each entry of `encoded` is `(uuid, payload, is_plain)`."""
         with self._lock:
             items = [
-                Item(sequence, "object", class_name, uuid, tenant, payload, None, plain)
+                Item(sequence, "object", class_name, uuid, tenant, payload, None, plain, (), sender)
                 for sequence, (uuid, payload, plain) in enumerate(encoded, self.last_sequence + 1)
             ]
             by_sequence = {item.sequence: item for item in items}
@@ -163,10 +171,14 @@ class ItemQueue:
                 self._last_indexed = self.last_sequence
         return self._by_uuid.get((uuid, tenant)) in self._unfinished
 
+    def number_unfinished(self) -> int:
+        """Return the number of items that are queued or in flight. This takes no lock."""
+        return len(self._unfinished)
+
     def abandon(self) -> int:
         """Stop handing out items to send, and return the number of items without a result. This takes no lock."""
         self.is_abandoned = True
-        return len(self._unfinished)
+        return self.number_unfinished()
 
     def waiting(self, kind: Kind) -> int:
         """Return the number of queued objects or references, without the items in flight."""
@@ -222,21 +234,35 @@ class ItemQueue:
         before an object whose uuid is in flight, so that the later of two writes wins. It also ends before an object
         that refers to an object in flight. With `ordered=True`, it ends before a reference that was added after a
         queued object.
+
+        All items of the result have the same credentials. With `ordered=True`, it passes over the items of other users,
+        which stay queued. Otherwise it ends before the first of them.
         """
         waiting = self._waiting[kind]
         objects = self._waiting["object"]
         end = objects[0].sequence if ordered and kind == "reference" and objects else self.last_sequence + 1
         sent = self._objects_sent if kind == "object" else {}
         taken: list[Item] = []
-        while waiting and len(taken) < max_items and waiting[0].sequence < end:
-            item = waiting[0]
+        sender = waiting[0].sender if waiting else None
+        passed: set[str] = set()
+        position = 0
+        for _ in range(min(max_items, len(waiting))):
+            item = waiting[position]
+            if item.sequence >= end:
+                break
+            if (passed or item.sender is not sender) and not _may_join(item, sender, passed):
+                if not ordered:
+                    break
+                passed.add(item.uuid)
+                position += 1
+                continue
             size = len(item.payload)
             max_bytes -= size
             if (taken and max_bytes < 0) or (item.uuid in sent and sent[item.uuid].state is SENT):
                 break
             if item.refers_to and any(uuid in sent and sent[uuid].state is SENT for uuid in item.refers_to):
                 break
-            del waiting[0]
+            del waiting[position]
             self._waiting_bytes[kind] -= size
             item.attempts += 1
             item.state = SENT
@@ -269,6 +295,9 @@ class ItemQueue:
                     self._waiting_bytes[item.kind] += size
                     item.state = State.PENDING
                     self._waiting[item.kind].appendleft(item)
+            if items and items[0].sender is not None:  # these items may have passed over older ones
+                kind = items[0].kind
+                self._waiting[kind] = deque(sorted(self._waiting[kind], key=lambda item: item.sequence))
             self.changed.notify_all()
 
     def mark_stored(self, items: Iterable[Item]) -> None:
@@ -462,6 +491,13 @@ class ItemQueue:
                 pending=pending,
                 sent=len(self._unfinished) - pending,
             )
+
+
+def _may_join(item: Item, sender: Sender | None, passed: set[str]) -> bool:
+    """Return True if an item may go out in a request of `sender`, before older items with the uuids in `passed`."""
+    if item.uuid in passed or not passed.isdisjoint(item.refers_to):
+        return False
+    return (item.sender and item.sender.credentials) == (sender and sender.credentials)
 
 
 class CallerResults(NamedTuple):

@@ -140,13 +140,15 @@ class TaskEngine(Engine):
             self._start(items)
 
     def _start(self, items: list[Item], *, keep_results: bool = False) -> asyncio.Task[Result]:
-        task = asyncio.create_task(self._send(items, keep_results=keep_results))
+        sender = items[-1].sender
+        context = None if sender is None else sender.context.copy()
+        task = asyncio.create_task(self._send(items, keep_results=keep_results), context=context)
         self._tasks[task] = items
         task.add_done_callback(self._end)
         return task
 
     async def _send(self, items: list[Item], *, keep_results: bool) -> Result:
-        result = await self.connection.drive(self._steps(items, keep_results=keep_results))
+        result = await self.connection.drive(self._steps(self.connection, items, keep_results=keep_results))
         self._in_callbacks.add(asyncio.current_task())
         try:
             with self._calling_back():

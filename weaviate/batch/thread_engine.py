@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.batch.delivery import Result
 from weaviate.batch.engine import JOIN_SECONDS, Engine, results_of
+from weaviate.batch.senders import without_thread_data
 from weaviate.connect.transport import WAKE_SECONDS, short_waits
 
 if TYPE_CHECKING:
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 
     from weaviate.batch.items import Item
     from weaviate.batch.payloads import Kind
+    from weaviate.batch.senders import Sender
     from weaviate.connect.connection import Connection
     from weaviate.types import JsonObject
 
@@ -170,12 +172,26 @@ class ThreadEngine(Engine):
         self._delivering += [thread]
         try:
             with self._delivery(items):
-                result = self.connection.drive(self._steps(items, until, keep_results=keep_results))
-                with self._callback_lock, self._calling_back():
-                    for results in result.lists:
-                        self._call_back(results)
+                if (sender := items[-1].sender) is None:
+                    result = self._send(self.connection, items, until, keep_results=keep_results)
+                else:
+                    connection = self._connection_for(sender)
+                    result = sender.context.copy().run(self._send, connection, items, until, keep_results=keep_results)
         finally:
             self._delivering.remove(thread)
+        return result
+
+    def _connection_for(self, sender: Sender) -> Connection:
+        """Return the connection for the items of a sender. It hides the thread-local data of another caller."""
+        thread = threading.current_thread()
+        is_other_caller = thread is not sender.thread and thread not in self._threads
+        return without_thread_data(self.connection) if is_other_caller else self.connection
+
+    def _send(self, connection: Connection, items: list[Item], until: float | None, *, keep_results: bool) -> Result:
+        result = connection.drive(self._steps(connection, items, until, keep_results=keep_results))
+        with self._callback_lock, self._calling_back():
+            for results in result.lists:
+                self._call_back(results)
         return result
 
     def _start_threads(self) -> None:
@@ -183,9 +199,7 @@ class ThreadEngine(Engine):
         with self.queue.changed:
             self._stopped = False
             # Workers outlive blocks, so each request uses the tracing span of the last caller that triggered a send.
-            # A function for credentials gets all of that caller's context variables, which may name the user.
-            needs_variables = self._in_background or self.connection.header_functions
-            self._caller = copy_context() if needs_variables else self.connection.trace_context()
+            self._caller = copy_context() if self._in_background else self.connection.trace_context()
             self.queue.changed.notify_all()
             missing = self.settings.num_workers - len(self._threads)
         # Start threads without holding the lock. Under gevent, starting a thread lets other greenlets run, and they

@@ -189,6 +189,25 @@ def test_items_that_the_server_rejects_at_the_end_are_logged():
 
 
 @pytest.mark.tools
+def test_items_that_are_sent_at_the_end_have_the_key_of_the_user_who_added_them():
+    program = """
+from contextvars import ContextVar
+user = ContextVar("user", default="service")
+client = client.with_options(headers={"X-User": user.get})
+for name in ("ann", "ben"):
+    token = user.set(name)
+    add(2)
+    user.reset(token)
+"""
+    with server_of(stored) as server:
+        process = python(program, server)
+        _, errors = process.communicate(timeout=50)
+
+    assert errors == ""
+    assert [dict(exchange.headers)["x-user"] for exchange in batches(server)] == ["ann", "ben"]
+
+
+@pytest.mark.tools
 def test_programs_with_idle_worker_threads_end():
     program = """
 clients = [weaviate.Client(":memory:") for _ in range(10)]
@@ -254,3 +273,75 @@ client.batch.shutdown()
     assert output.split("\n")[:2] == ["child 13", "parent 25"]
     sent = [exchange.body.count(b'"id"') for exchange in batches(server)]
     assert sum(sent) == 25 + 13
+
+
+WORKERS = """
+import multiprocessing, threading, warnings
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
+warnings.simplefilter("ignore", DeprecationWarning)
+fork = multiprocessing.get_context("fork")
+client.batch.configure(100, dynamic=False)
+def run(target):
+    worker = fork.Process(target=target, args=[130])
+    worker.start()
+    worker.join()
+    assert worker.exitcode == 0
+def add_after_the_return(count):
+    global threads
+    add(1)
+    threads = ThreadPoolExecutor(1)
+    threads.submit(lambda: (time.sleep(0.2), add(count - 1)))
+def add_and_flush(count):
+    add(count)
+    client.batch.flush()
+    assert signal.getsignal(signal.SIGTERM) is signal.SIG_DFL
+"""
+
+
+def run_workers(program):
+    """Return the number of objects that the server got from a program with workers, and the program's stderr."""
+    with server_of(stored) as server:
+        process = python(WORKERS + program, server)
+        _, errors = process.communicate(timeout=100)
+
+    assert process.returncode == 0, errors
+    return sum(exchange.body.count(b'"id"') for exchange in batches(server)), errors
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize(
+    "program",
+    [
+        "run(add)",
+        "client.batch.configure(100, dynamic=False, num_workers=3)\nrun(add)",
+        "with client.batch:\n    run(add)",
+        "run(add_after_the_return)",
+        "with ProcessPoolExecutor(1, fork) as pool:\n    pool.submit(add, 130).result()",
+        "pool = fork.Pool(1)\npool.apply(add, [130])\npool.close()\npool.join()",
+        "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [130])",
+    ],
+)
+@forks
+def test_a_forked_worker_sends_its_last_items(program):
+    assert run_workers(program) == (130, "")
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize(
+    ("program", "lost", "when"),
+    [
+        ("client.batch.configure(None)\nrun(add)", 130, "before the program ended"),
+        (
+            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n    pool.apply(add, [130])\n"
+            "    pool.apply_async(time.sleep, [60])\n    time.sleep(0.5)",
+            30,
+            "before the worker process was terminated",
+        ),
+    ],
+)
+@forks
+def test_a_forked_worker_reports_the_items_that_it_does_not_send(program, lost, when):
+    sent, errors = run_workers(program)
+
+    assert sent == 130 - lost
+    assert errors.count(f"{lost} item(s) of a batch were not stored {when}") == 1

@@ -16,6 +16,7 @@ from weaviate._core.objects import links_of
 from weaviate.batch.items import encode_object, encode_reference
 from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
+from weaviate.batch.senders import Sender
 from weaviate.data.object_origin import mark_stored, warn_of_copy
 from weaviate.files.sources.base_source import ASSIGNED_ID, ROW_ERRORS
 from weaviate.types import is_object
@@ -141,10 +142,14 @@ class RowQueue:
         self._size += len(encoded)
         if len(encoded) == 1:
             uuid, payload, plain = encoded[0]
-            self._engine.queue.add("object", name, uuid, tenant, payload, None, plain)
+            self._engine.queue.add("object", name, uuid, tenant, payload, None, plain, sender=self._sender())
         else:
-            self._engine.queue.add_objects(name, tenant, encoded)
+            self._engine.queue.add_objects(name, tenant, encoded, self._sender())
         encoded.clear()
+
+    def _sender(self) -> Sender | None:
+        """Return the caller of the import, if a function for credentials needs its context variables."""
+        return Sender() if self._engine.connection.header_functions else None
 
     def _sent_later(self, destination: Destination) -> list[str]:
         """Return the reference properties to send after the objects, because their targets may be later rows."""
@@ -187,13 +192,14 @@ class RowQueue:
 
         Skips a row if its references were already queued, or if a later row has the same uuid.
         """
+        sender = self._sender()
         for row in rows:
             if row.position > self._linked_until and self._is_latest(row):
                 name, tenant, uuid = row.key
                 for link in row.links:
                     target = link[1], link[2]
                     payload = encode_reference(uuid, name, link[0], target, tenant, as_message=self._engine.as_message)
-                    self._engine.queue.add("reference", name, uuid, tenant, payload, target)
+                    self._engine.queue.add("reference", name, uuid, tenant, payload, target, sender=sender)
                     self._references += 1
                 self._linked_until = row.position
 
