@@ -276,7 +276,7 @@ client.batch.shutdown()
 
 
 WORKERS = """
-import multiprocessing, threading, warnings
+import hashlib, multiprocessing, threading, warnings
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 warnings.simplefilter("ignore", DeprecationWarning)
 fork = multiprocessing.get_context("fork")
@@ -291,10 +291,15 @@ def add_after_the_return(count):
     add(1)
     threads = ThreadPoolExecutor(1)
     threads.submit(lambda: (time.sleep(0.2), add(count - 1)))
+has_added = fork.Event()
+def add_and_stay_in_native_code(count):
+    add(count)
+    threading.Timer(0.1, has_added.set).start()
+    hashlib.pbkdf2_hmac("sha512", b"password", b"salt", 2_000_000_000)
 def add_and_flush(count):
     add(count)
     client.batch.flush()
-    assert signal.getsignal(signal.SIGTERM) is signal.SIG_DFL
+    assert signal.getsignal(signal.SIGTERM) is signal.SIG_DFL and signal.set_wakeup_fd(-1) == -1
 """
 
 
@@ -332,8 +337,13 @@ def test_a_forked_worker_sends_its_last_items(program):
     [
         ("client.batch.configure(None)\nrun(add)", 130, "before the program ended"),
         (
-            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n    pool.apply(add, [130])\n"
-            "    pool.apply_async(time.sleep, [60])\n    time.sleep(0.5)",
+            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n    pool.apply(add, [130])",
+            30,
+            "before the worker process was terminated",
+        ),
+        (
+            "worker = fork.Process(target=add_and_stay_in_native_code, args=[130], daemon=True)\nworker.start()\n"
+            "has_added.wait()\nworker.terminate()\nworker.join()",
             30,
             "before the worker process was terminated",
         ),
