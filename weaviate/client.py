@@ -137,6 +137,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         self._connection.trace_queries = self._config.trace_queries
         self._connection.apis.choice = self._config.query_api
         self._connection.apis.message_tables = message_tables(self._generated.messages)
+        self._connection.apis.rest_package = self._generated.rest_package
         self._connection.is_in_process = path is not None or url == IN_MEMORY
         self._connection.has_user_transport = transport is not None
         self._connection.apis.only_forwards = transport is None or only_forwards(transport)

@@ -23,12 +23,12 @@ from weaviate._core.marks import marks_of, with_marks
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
 from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_class, read_schema, with_aliases
+from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus, _create_class, _get_tenant, _listed, _statuses
 from weaviate.schema.properties.crud_properties import check_data_types
-from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
 
 if TYPE_CHECKING:
@@ -61,10 +61,9 @@ class AsyncProperty:
         """
         name = class_name_of(schema_class_name, "schema_class_name")
         definition = await json_object_async(schema_property, "schema_property")
-        if self._check_keys:
-            warn_of_unknown_keys(
-                definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
-            )
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        respelled = checks.respelled(definition, "Property")
+        checks.warn(respelled, "Property", f"{name}.{respelled.get('name')}", only_mistaken=True)
         await self._connection.run(check_data_types([definition]))
         await self._connection.run(through_alias(add_property, name, definition))
 
@@ -73,7 +72,8 @@ class AsyncSchema:
     """Create, read, change and delete classes.
 
     A definition can be a dict, the path of a JSON file, or a URL. `check_keys=False` turns the warnings about unknown
-    keys off, as `Config(validation="off")` does.
+    keys off, as `Config(validation="off")` does. Every call raises `ValueError` for a time to live that has an unknown
+    key and no `defaultTtl`.
     """
 
     def __init__(self, connection: AsyncConnection, *, check_keys: bool = True) -> None:
@@ -141,14 +141,16 @@ class AsyncSchema:
     async def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
         name = class_name_of(class_name)
-        changes = await json_object_async(config, "config")
-        if self._check_keys:
-            warn_of_unknown_keys(changes, "Class", f"class {name}")
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        changes = checks.respelled(await json_object_async(config, "config"))
+        checks.check_ttl(name, changes)
         stored = await self.get(name)
+        checks.check_ttl(name, changes, stored)
+        checks.warn(changes, "Class", name)
         if has_only_default_vector(stored) and (
             index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
         ):
-            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit({**changes}, *index))
+            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
@@ -208,7 +210,8 @@ class AsyncSchema:
         `progress`: show a progress bar. By default, it is shown on terminals.
 
         Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or for a
-        risk that is not in `accept`. After any error or interruption, repeat the call to resume.
+        risk that is not in `accept`. An error says which changes took effect, in its message or its notes. After any
+        error or interruption, repeat the call to resume. Warns before any change if stored objects expire at once.
         """
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms, backup_path
         from weaviate.migration.plan_execution import apply_schema
@@ -297,8 +300,9 @@ class AsyncSchema:
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)
-        if self._check_keys:
-            warn_of_unknown_keys(checked, "Class", f"class {checked['class']}")
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        checks.check_ttl(checked["class"], checked)
+        checks.warn(checks.respelled(checked), "Class", checked["class"])
         return checked
 
     async def _wanted(
@@ -307,7 +311,15 @@ class AsyncSchema:
         from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes
 
         definitions = listed_classes(await json_object_async(schema_source(wanted), "wanted"))
-        return wanted_classes([self._checked(item) for item in definitions], rename, drop, alias=alias)
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        classes = [checked_class(item) for item in definitions]
+        for item in classes:
+            checks.check_ttl(item["class"], item)
+
+            if item.get("objectTtlConfig"):
+                item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
+            checks.warn(item, "Class", item["class"])
+        return wanted_classes(classes, rename, drop, alias=alias)
 
     async def _create(self, classes: list[JsonObject]) -> None:
         properties = [item for definition in classes for item in definition["properties"]]

@@ -77,6 +77,14 @@ class GeneratedParts:
             )
         return cls(*modules)
 
+    @property
+    def rest_package(self) -> str:
+        """The name of the user's generated REST package, or "" if there is none."""
+        if isinstance(self.rest, PicklableModule):
+            return self.rest.module.__name__
+        module: str = getattr(self.rest, "__module__", "")
+        return module.rpartition(".")[0] if module.endswith("rest_api") else ""
+
     def rest_class(self, installed: type) -> Callable[[Any], Any]:
         """Return the class for `client.rest`: the user's generated class, or else the built-in class `installed`."""
         if isinstance(self.rest, PicklableModule):

@@ -54,6 +54,7 @@ class ServerApis:
         self.only_forwards = False  # the transport is known to pass on every request
         self.has_seen_server = False  # the first response had headers that mocks leave out
         self.message_tables = INSTALLED
+        self.rest_package = ""  # the name of the user's generated REST package, which may know newer settings
         self.prefers_messages = True
         self.uses_grpc_web = False
         self._by_credential: dict[object, Any] = {}

@@ -352,6 +352,8 @@ class _ClassComparer:
     def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:
         """Return the merged definition of a vector, and record the vector as kept if its values can be copied."""
         title = vector_title(new_name)
+        for key in omit(new, *VECTOR_KEYS, *old):
+            self._note(f"ignore {key} of {title}, which the server does not have", "nothing")
         module = module_of(old)
         before = {"vectorizer": {module: self._with_new_names(module_settings(old))}}
         after = {"vectorizer": new.get("vectorizer") or before["vectorizer"]}

@@ -29,6 +29,7 @@ from weaviate._server.catalog import (
     resolve,
     with_aliases,
 )
+from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.error_texts import is_unknown_class
 from weaviate._server.schema_calls import add_property
 from weaviate.connect import operations
@@ -37,7 +38,6 @@ from weaviate.connect.operations import decode_object, expect, is_not_found
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.properties.crud_properties import Property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
-from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
 
 if TYPE_CHECKING:
@@ -94,7 +94,8 @@ class Schema:
     """Create, read, change and delete classes.
 
     A definition can be a dict, the path of a JSON file, or a URL. `check_keys=False` turns the warnings about unknown
-    keys off, as `Config(validation="off")` does.
+    keys off, as `Config(validation="off")` does. Every call raises `ValueError` for a time to live that has an unknown
+    key and no `defaultTtl`.
     """
 
     def __init__(self, connection: Connection, *, check_keys: bool = True) -> None:
@@ -176,14 +177,16 @@ class Schema:
         100
         """
         name = class_name_of(class_name)
-        changes = json_object(config, "config")
-        if self._check_keys:
-            warn_of_unknown_keys(changes, "Class", f"class {name}")
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        changes = checks.respelled(json_object(config, "config"))
+        checks.check_ttl(name, changes)
         stored = self.get(name)
+        checks.check_ttl(name, changes, stored)  # the time to live may be on already
+        checks.warn(changes, "Class", name)
         if has_only_default_vector(stored) and (
             index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
         ):
-            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit({**changes}, *index))
+            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
@@ -249,7 +252,8 @@ class Schema:
         `progress`: show a progress bar. By default, it is shown on terminals.
 
         Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or for a
-        risk that is not in `accept`. After any error or interruption, repeat the call to resume.
+        risk that is not in `accept`. An error says which changes took effect, in its message or its notes. After any
+        error or interruption, repeat the call to resume. Warns before any change if stored objects expire at once.
         """
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms, backup_path
         from weaviate.migration.plan_execution import apply_schema
@@ -342,8 +346,9 @@ class Schema:
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)
-        if self._check_keys:
-            warn_of_unknown_keys(checked, "Class", f"class {checked['class']}")
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        checks.check_ttl(checked["class"], checked)
+        checks.warn(checks.respelled(checked), "Class", checked["class"])
         return checked
 
     def _wanted(
@@ -352,7 +357,15 @@ class Schema:
         from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes
 
         definitions = listed_classes(json_object(schema_source(wanted), "wanted"))
-        return wanted_classes([self._checked(item) for item in definitions], rename, drop, alias=alias)
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        classes = [checked_class(item) for item in definitions]
+        for item in classes:
+            checks.check_ttl(item["class"], item)
+            # A comparison skips a key in another case, so that key warns. Only in this section does it take every key.
+            if item.get("objectTtlConfig"):
+                item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
+            checks.warn(item, "Class", item["class"])
+        return wanted_classes(classes, rename, drop, alias=alias)
 
     def _create(self, classes: list[JsonObject]) -> None:
         properties = [item for definition in classes for item in definition["properties"]]

@@ -1,4 +1,4 @@
-"""Types of class definitions, from the OpenAPI document: for completion in editors, and to find misspelled keys."""
+"""Types of class definitions, from the OpenAPI document, for completion in editors."""
 
 from typing import Any, TypeAlias
 
@@ -23,4 +23,3 @@ PropertySettings: TypeAlias = settings.Property[Any]
 
 CLASS_KEYS = frozenset(ClassDefinition.__annotations__)
 PROPERTY_KEYS = frozenset(PropertyDefinition.__annotations__)
-KEYS = settings.KEYS

@@ -1,8 +1,11 @@
-"""Servers ignore settings that they don't know, so the client warns of misspelled ones."""
+"""Servers ignore settings that they don't know, so the client warns of misspelled and misplaced ones."""
+
+import re
 
 import httpx
 import pytest
 
+import weaviate
 from tests.unit.support import client_by
 
 TITLE = {"name": "title", "dataType": ["text"]}
@@ -43,3 +46,64 @@ def test_modules_and_settings_of_newer_servers_pass(schema, recwarn):
     )
 
     assert not recwarn
+
+
+def vector(module=None, **settings):
+    return {"vectorConfig": {"a": {"vectorizer": {"text2vec-openai": module or {}}, **settings}}}
+
+
+@pytest.mark.parametrize(
+    ("settings", "meant"),
+    [
+        (vector(sourceProperties=["title"]), "'properties' in vectorConfig.a.vectorizer.text2vec-openai"),
+        (vector(properties=["title"]), "'properties' in vectorConfig.a.vectorizer.text2vec-openai"),
+        (vector(distance="dot"), "'distance' in vectorConfig.a.vectorIndexConfig"),
+        (vector({"sourceProperties": ["title"]}), "'properties'"),
+        (vector({"vectorize_collection_name": False}), "'vectorizeClassName'"),
+        (vector({"vectorIndexType": "flat"}), "'vectorIndexType' in vectorConfig.a"),
+        (vector({"skip": True}), "'skip' in moduleConfig.<module> of property Note.<name>"),
+        (vector() | {"distance": "dot"}, "'distance' in vectorConfig.a.vectorIndexConfig"),
+        ({"distance": "dot"}, "'distance' in vectorIndexConfig"),
+        ({"vectorIndexConfig": {"distance_metric": "dot"}}, "'distance'"),
+        ({"vectorIndexConfig": {"Distance": "dot"}}, "'distance'"),
+        ({"vectorIndexConfig": {"quantizer": {}}}, "'bq' or 'pq' or 'rq' or 'sq'"),
+        ({"invertedIndexConfig": {"k1": 1}}, "'k1' in invertedIndexConfig.bm25"),
+        ({"timeToLive": 60}, "'defaultTtl' in objectTtlConfig"),
+        ({"moduleConfig": {"vectorizeClassName": False}}, "'vectorizeClassName' in moduleConfig.<module>"),
+        ({"properties": [TITLE | {"skip_vectorization": True}]}, "'skip' in moduleConfig.<module>"),
+        ({"properties": [TITLE | {"indexNullState": True}]}, "'indexNullState' in invertedIndexConfig of class Note"),
+        ({"Properties": [TITLE]}, "'properties'"),
+    ],
+)
+def test_a_setting_at_the_wrong_level_or_under_the_name_of_version_4_warns(schema, settings, meant):
+    with pytest.warns(UserWarning, match=re.escape(f"(did you mean {meant}?)")):
+        schema.create_class({"class": "Note", **settings})
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"MultiTenancyConfig": {"Enabled": True}},
+        {"properties": [TITLE | {"Tokenization": "field"}]},
+        {"moduleConfig": {"text2vec-cohere": {"baseUrl": "https://api.cohere.ai"}}},
+        vector({"threshold": 1, "description": "a module's own settings"}),
+    ],
+)
+def test_what_a_server_honors_or_returns_passes(schema, settings, recwarn):
+    schema.create_class({"class": "Note", **settings})
+    schema.update_config("Note", settings)
+
+    assert not recwarn
+
+
+def test_a_plan_names_the_ignored_setting_of_a_vector():
+    client = weaviate.Client(":memory:")
+    note = {"class": "Note", "vectorConfig": {"a": {"vectorizer": {"none": {}}}}}
+    client.schema.create_class(note)
+    note["vectorConfig"]["a"]["distance"] = "dot"
+
+    with pytest.warns(UserWarning, match="'distance' in vectorConfig.a.vectorIndexConfig"):
+        plan = client.schema.diff(note)
+
+    assert not plan
+    assert "ignore distance of the vector a" in str(plan)

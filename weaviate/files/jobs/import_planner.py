@@ -155,6 +155,8 @@ class ImportPlanner:
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
         plan = ImportPlan(self.source, self.request, self._class)
+        if definition is None:
+            self._check_classes(plan.classes)
         plan.survey()
         plan.decide()
         plan.check()
@@ -170,6 +172,18 @@ class ImportPlanner:
             repeats = plan.columns[key].repeats
             if repeats and repeats.found:
                 self._read_first_rows(key, set(repeats.found))
+
+    def _check_classes(self, classes: list[JsonObject]) -> None:
+        """Check the definitions that the import creates. Only those of `schema=` warn: a server wrote the others."""
+        if not classes:
+            return
+        from weaviate._server.definition_checks import DefinitionChecks
+
+        warns = bool(self.request.options.get("schema")) and self._connection.validation != "off"
+        checks = DefinitionChecks(self._connection, warns=warns)
+        for item in classes:
+            checks.check_ttl(item["class"], item)
+            checks.warn(checks.respelled(item), "Class", item["class"], only_mistaken=True)
 
     def _read_first_rows(self, key: str, wanted: set[str]) -> None:
         """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import class_name_of
 from weaviate._server.aliases import through_alias
 from weaviate._server.catalog import read_classes
+from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object
 from weaviate.exceptions import SchemaValidationException
-from weaviate.schema.unknown_keys import warn_of_unknown_keys
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -59,10 +59,9 @@ class Property:
         """
         name = class_name_of(schema_class_name, "schema_class_name")
         definition = json_object(schema_property, "schema_property")
-        if self._check_keys:
-            warn_of_unknown_keys(
-                definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
-            )
+        checks = DefinitionChecks(self._connection, warns=self._check_keys)
+        respelled = checks.respelled(definition, "Property")
+        checks.warn(respelled, "Property", f"{name}.{respelled.get('name')}", only_mistaken=True)
         self._connection.run(check_data_types([definition]))
         self._connection.run(through_alias(add_property, name, definition))
 

@@ -1,0 +1,62 @@
+"""Check a definition that a user wrote, before it is sent. Every call that writes such a definition comes here."""
+
+from __future__ import annotations
+
+from functools import cache
+from importlib import import_module
+from typing import TYPE_CHECKING, Any
+
+from weaviate_rest import settings
+
+from weaviate._core.time_to_live import check_duration
+from weaviate._core.unknown_keys import unknown_keys, with_known_case
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate._core.unknown_keys import KeyTable
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.types import JsonObject
+
+
+class DefinitionChecks:
+    """The checks of one client. They know the built-in keys, and those of the client's generated REST package.
+
+    `kind` names a section of a definition, such as "Class". `warns=False` turns off the warnings, but not the errors.
+    """
+
+    def __init__(self, connection: BaseConnection, *, warns: bool = True) -> None:
+        self._keys = _known_keys(connection.apis.rest_package)
+        self._warns = warns
+
+    def check_ttl(self, name: str, given: Mapping[str, Any], stored: Mapping[str, Any] | None = None) -> None:
+        """Raise `ValueError` if `given` turns on or changes a time to live with an unknown key and no duration.
+
+        If `given` is merged into a class, pass that class as `stored`.
+        """
+        check_duration(name, given, stored or {}, self._keys["ObjectTtlConfig"])
+
+    def respelled(self, definition: Mapping[str, Any], kind: str = "Class") -> JsonObject:
+        """Return a definition as servers read it: they match most keys in any case."""
+        result: JsonObject = with_known_case(definition, kind, self._keys)
+        return result
+
+    def warn(self, definition: Mapping[str, Any], kind: str, name: str, *, only_mistaken: bool = False) -> None:
+        """Warn about unknown keys, and name the keys and places that were probably meant.
+
+        With `only_mistaken`, a key that resembles no known setting is not reported.
+        """
+        if not self._warns:
+            return
+        if found := unknown_keys(definition, kind, f"{kind.lower()} {name}", self._keys, only_mistaken=only_mistaken):
+            Warnings.unknown_schema_keys("; ".join(map(str, found)))
+
+
+@cache
+def _known_keys(package: str) -> KeyTable:
+    try:
+        generated: KeyTable = getattr(import_module(f"{package}.settings"), "KEYS", {}) if package else {}
+    except ImportError:  # a package of an earlier release, or a class of the user's own as `rest=`
+        generated = {}
+    return {kind: {**generated.get(kind, {}), **settings.KEYS.get(kind, {})} for kind in {*settings.KEYS, *generated}}
