@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.terminal import CommandParser, escape_unknown_characters, write_document
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.installed import shipped_folder, version_numbers
 from weaviate_codegen.output import check_package_name, outdated, read_source, replace_file, replace_folder
 from weaviate_codegen.project import find_project, read_project
 from weaviate_codegen.source import access, add_source_arguments, endpoint, fetch_json, read_json, read_schema_source
@@ -132,11 +133,11 @@ def _graphql(args: Namespace) -> int:
     from weaviate_codegen.graphql.from_messages import all_documents, from_messages
 
     _check_output(args)
-    known = all_documents(document.shipped_folder())
+    known = all_documents(shipped_folder())
     if args.url:
         found = [_server_document(args, known)]
     elif args.messages:
-        found = [from_messages(messages.read(args.messages), document.shipped_folder())]
+        found = [from_messages(messages.read(args.messages), shipped_folder())]
     else:
         found = [document.read(path) for path in dict.fromkeys(args.introspection)]
     versions = ", ".join(sorted({item.version for item in found}))
@@ -160,7 +161,7 @@ def _server_document(args: Namespace, known: Sequence[Document]) -> Document:
     except document.NoIntrospectionError as error:
         found = history.document_at(error.version, known)
         note = f"{error.message}: using the installed description of Weaviate {found.version}"
-        if document.version_numbers(found.version) < document.version_numbers(error.version):
+        if version_numbers(found.version) < version_numbers(error.version):
             note += f". For what {error.version} adds, give its message definitions with --messages"
         sys.stderr.write(f"{note}\n")
         return found
@@ -228,6 +229,7 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
 def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.aliased import under_aliases
     from weaviate_codegen.classes.diagram import diagram
+    from weaviate_codegen.classes.ignored_keys import ignored_keys
     from weaviate_codegen.classes.required import with_required
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
     from weaviate_codegen.classes.stub import check_module, upgrade_note, write_module
@@ -243,6 +245,7 @@ def _classes(args: Namespace) -> int:
     schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if is_live else read_schema_source(args.schema)
     aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if is_live else None
     classes = with_required(read_schema(under_aliases(schema, aliases), chosen), args.required)
+    sys.stderr.writelines(f"{line}\n" for line in ignored_keys(schema))
     if args.introspection is not None:
         check_introspection(read_json(args.introspection), classes, args.introspection)
     lines: list[str] = []

@@ -10,14 +10,14 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import shipped_folder, version_numbers, with_unseen
+from weaviate_codegen.graphql.document import with_unseen
+from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
 from weaviate_codegen.source import is_url, read_json
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
-    from pathlib import Path
 
     from weaviate_codegen.source import Access
 
@@ -73,11 +73,6 @@ def _changes(kind: str, old: Any, new: Any) -> Sequence[Change]:
     if kind == REST:
         return diff(old, new)
     return diff_facts(old, with_unseen(old, new) if kind == _GRAPHQL else new)
-
-
-def newest_snapshot(api: str) -> Path:
-    """Return the newest installed description of "openapi", "graphql" or "messages"."""
-    return max(shipped_folder().glob(f"{api}-*.json"), key=lambda path: version_numbers(path.stem.partition("-")[2]))
 
 
 def _load(source: str, access: Access) -> tuple[str, str, Any]:

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 from weaviate_codegen import messages
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql import document, package
-from weaviate_codegen.graphql.document import shipped_folder, version_numbers
 from weaviate_codegen.graphql.from_messages import all_documents, descriptions_in, with_messages, without
 from weaviate_codegen.graphql.history import document_at
+from weaviate_codegen.installed import shipped_folder, version_numbers
 from weaviate_codegen.messages import Description
 from weaviate_codegen.official_client import is_official_client
 from weaviate_codegen.output import header

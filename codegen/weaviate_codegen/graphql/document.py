@@ -9,7 +9,6 @@ import json
 import re
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, groupby
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql import get_introspection_query
@@ -28,10 +27,12 @@ from weaviate_codegen.graphql.introspection import (
     steps,
     version_in,
 )
+from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.source import Access, endpoint, fetch_json, post_json, read_json
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
+    from pathlib import Path
 
 _ENUM = re.compile(r"<(.*)>")
 _ROOTS_OF_ARGUMENTS = frozenset({"Aggregate", "Explore", "Get"})
@@ -152,13 +153,6 @@ def _would_show(facts: Facts, path: str) -> bool:
     return root is None or (root != path and root in facts)
 
 
-def shipped_folder() -> Path:
-    """Return the folder of the snapshots that come with this program."""
-    package = Path(__file__).parents[1]
-    installed, checkout = package / "snapshots", package.parent / "snapshots"
-    return installed if installed.is_dir() else checkout
-
-
 def _stored(content: dict[str, Any], where: str) -> Document:
     version, classes = content["weaviate"], content["classes"]
     facts, names = content["facts"], content.get("names", {})
@@ -236,11 +230,6 @@ def merge(documents: Sequence[Document], known: Sequence[Document] = ()) -> Merg
 
 def _order(document: Document) -> tuple[int, ...]:
     return version_numbers(document.version)
-
-
-def version_numbers(version: str) -> tuple[int, ...]:
-    """Return a version in a form that can be compared."""
-    return tuple(map(int, version.split(".")))
 
 
 def _fact(path: str, by_version: Mapping[str, Facts]) -> Fact:

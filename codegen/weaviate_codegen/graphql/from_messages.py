@@ -13,9 +13,10 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen import messages
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import Document, enum_values, read_all, version_numbers, with_values
+from weaviate_codegen.graphql.document import Document, enum_values, read_all, with_values
 from weaviate_codegen.graphql.history import document_at
 from weaviate_codegen.graphql.introspection import JSON
+from weaviate_codegen.installed import version_numbers
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence

@@ -10,7 +10,7 @@ import re
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate_codegen.graphql.document import enum_values, parent, version_numbers
+from weaviate_codegen.graphql.document import enum_values, parent
 from weaviate_codegen.graphql.history import ARRIVALS, document_at
 from weaviate_codegen.graphql.introspection import (
     ANY_NAME,
@@ -23,6 +23,7 @@ from weaviate_codegen.graphql.introspection import (
     steps,
 )
 from weaviate_codegen.graphql.naming import NAMED_TYPE, scalar_name
+from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.output import braces, constant, header
 
 if TYPE_CHECKING:

@@ -138,6 +138,11 @@ def dict_type_modules(schemas: Json) -> dict[str, str]:
     return {"results.py": _Results(known).module(), "settings.py": _Settings(known).module()}
 
 
+def setting_keys(schemas: Json) -> dict[str, dict[str, str]]:
+    """Return the table `KEYS` of `settings.py`, for normalized OpenAPI schemas."""
+    return _Settings(with_open_settings(schemas)).keys()
+
+
 class _Types:
     """Converts OpenAPI schemas to Python annotations, and records the keys and types of each object in `objects`.
 
@@ -218,11 +223,16 @@ def _overloads(method: str, signatures: list[str]) -> str:
 
 
 class _Settings(_Types):
-    def module(self) -> str:
+    def keys(self) -> dict[str, dict[str, str]]:
         self.annotation(self._schemas.get("Class", {}), "Class")
+        return {
+            name: {key: self._inner(type_) for key, type_ in members.items()} for name, members in self.objects.items()
+        }
+
+    def module(self) -> str:
         keys = {
-            name: braces({key: json.dumps(self._inner(type_)) for key, type_ in members.items()}, 1)
-            for name, members in self.objects.items()
+            name: braces({key: json.dumps(inner) for key, inner in members.items()}, 1)
+            for name, members in self.keys().items()
         }
         meaning = 'The keys of each object, with the object that they hold, or "". "*Name" is a dict of such objects.'
         table = constant("KEYS", "Mapping[str, Mapping[str, str]]", braces(keys), meaning)

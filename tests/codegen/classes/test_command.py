@@ -323,3 +323,22 @@ def test_a_property_takes_one_line_and_a_class_about_a_dozen(generate, out):
 
     assert many - len(out.read_text().splitlines()) == 20
     assert ast.get_docstring(ast.parse(out.read_text()))
+
+
+def test_a_misplaced_setting_warns_with_its_key_and_place(generate, capsys):
+    vector = {"vectorizer": {"text2vec-openai": {}}, "sourceProperties": ["title"]}
+
+    assert generate(class_of(("title", "text"), vectorConfig={"a": vector}, newerSetting=1)) == 0
+
+    assert [line for line in capsys.readouterr().err.splitlines() if "warning" in line] == [
+        (
+            "warning: unknown key 'sourceProperties' in vectorConfig.a of class Thing "
+            "(did you mean 'properties' in vectorConfig.a.vectorizer.text2vec-openai?)"
+        )
+    ]
+
+
+def test_a_right_schema_causes_no_warning(generate, capsys):
+    assert generate(json.loads(LIBRARY.read_text())) == 0
+
+    assert "warning" not in capsys.readouterr().err
