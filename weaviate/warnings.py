@@ -78,6 +78,11 @@ class Warnings:
         "Unknown keys in the schema: {}. The server ignores keys that it does not know. "
         'Config(validation="off") turns this warning off.',
     )
+    objects_expire = _Warning(
+        UserWarning,
+        "The time to live of {} can delete stored objects. {} If you did not mean that, correct objectTtlConfig: "
+        "defaultTtl is in seconds.",
+    )
     alias_not_deleted = _Warning(
         UserWarning,
         "Nothing was deleted: {0} is an alias of the class {1}, which lacks the mark of schema.apply. Call "

@@ -308,3 +308,21 @@ def test_a_server_without_rbac_names_its_setting(server):
         pytest.raises(UnexpectedStatusCodeException, match="RBAC_ENABLED"),
     ):
         client.roles.create("reader", Permissions.cluster())
+
+
+@pytest.mark.parametrize(("tenants", "data"), [("*", "*"), ("anna", "*"), ("*", "anna")])
+def test_a_plan_does_not_take_what_a_key_may_not_count_for_zero(server, name, tenants, data):
+    url = server(NEWEST, SETTINGS).url
+    admin, notes = weaviate.Client(url, weaviate.AuthApiKey("root-key")), name.title()
+    properties = [{"name": "end", "dataType": ["date"]}]
+    admin.schema.create_class({"class": notes, "properties": properties, "multiTenancyConfig": {"enabled": True}})
+    admin.schema.add_class_tenants(notes, ["anna", "ben"])
+    admin.data_object.create({"end": "2001-01-01T00:00:00Z"}, notes, tenant="ben")
+    reading = [Permissions.tenants(notes, tenant=tenants, read=True), Permissions.data(notes, tenant=data, read=True)]
+    admin.roles.create(name, [Permissions.classes(notes, read=True), *reading])
+    planner = weaviate.Client(url, weaviate.AuthApiKey(admin.users.create(name)))
+    admin.users.assign_roles(name, name)
+    wanted = {"class": notes, "objectTtlConfig": {"enabled": True, "deleteOn": "end"}}
+
+    assert admin.schema.diff(wanted).classes[0].expiring_objects == 1
+    assert planner.schema.diff(wanted).classes[0].expiring_objects == (1 if tenants == data else None)

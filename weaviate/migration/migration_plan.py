@@ -100,6 +100,10 @@ class ClassPlan:
     """True if an interrupted run has already taken the old class out of use."""
     refused_index: str = field(default="", repr=False, compare=False)
     """A description of the index that the server rejected changing in place, if that is why this plan has a copy."""
+    expiring_objects: int | None = 0
+    """The number of stored objects that a new or shorter time to live deletes at once. None if not all were counted."""
+    expiry: str = field(default="", repr=False, compare=False)
+    """The effect that describes a new or shorter time to live."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)

@@ -41,8 +41,10 @@ from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.planning import read_plan, under_aliases
+from weaviate.migration.run_outcome import RunOutcome
 from weaviate.migration.shard_states import ReplicaError
 from weaviate.types import printable
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -59,37 +61,71 @@ if TYPE_CHECKING:
 def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
-    """Plan a migration, ask for confirmation if `options.confirm` is set, carry out the plan, and return it."""
+    """Plan a migration, ask for confirmation if `options.confirm` is set, carry out the plan, and return it.
+
+    An error after the run has begun to write is extended with the changes that took effect.
+    """
+    outcome = RunOutcome()
+    try:
+        return (yield from _plan_and_apply(connection, classes, options, outcome))
+    except GeneratorExit:
+        raise
+    except BaseException as error:
+        if not outcome.has_begun:
+            raise
+        asks = isinstance(error, Exception)  # after Ctrl-C or a cancellation, don't wait for the server
+        notes = (yield from connection.steps(outcome.read_notes())) if asks else outcome.confirmed_notes()
+        if isinstance(error, MigrationError):
+            raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
+        for note in notes:
+            error.add_note(note)
+        raise
+
+
+def _plan_and_apply(
+    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, outcome: RunOutcome
+) -> Steps[MigrationPlan]:
+    """Make one plan and carry it out. If the classes have to be planned again, this function calls itself."""
     patience = Patience(connection, "the schema change")
     inventory = yield from connection.steps(patience.retry_flow(read_inventory))
     classes = under_aliases(classes, inventory)
     try:
         plan = yield from connection.steps(patience.retry_any_error(partial(read_plan, connection, classes, options)))
     except SERVER_ERRORS as error:
-        if unfinished := ", ".join(each.name for each in classes if has_checkpoint_class(each.name, inventory)):
+        unfinished = ", ".join(each.name for each in classes if has_checkpoint_class(each.name, inventory))
+        if unfinished and not outcome.has_begun:
             error.add_note(
                 f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
                 "until the schema is applied again."
             )
         raise
     if plan.obstacles:
-        raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")
+        start = "the rest can't be applied" if outcome.has_begun else "nothing was changed"
+        raise MigrationError(f"{start}. {'. '.join(plan.obstacles)}")
     if options.confirm is None:
         check_unasked(plan)
     elif plan and not options.confirm(plan):
         raise MigrationError("the plan was not confirmed, so it was not applied")
-    for each in plan.classes:
-        for text in each.effects:
-            PLAN_LOG.warning("%s: %s", each.name, printable(text))
+    _announce(plan, options)
     if not plan:
         return plan
     inventory = yield from connection.steps(patience.retry_flow(read_inventory))
-    execution = _Execution(connection, patience, classes, options, inventory)
-    again = yield from execution.run([each for each in plan.classes if each])
+    plans = [each for each in plan.classes if each]
+    outcome.begin(plans, classes, inventory)
+    again = yield from _Execution(connection, patience, classes, options, inventory, outcome).run(plans)
     if again is None:
         return plan
-    next_plan = yield from apply_schema(connection, again, options)
+    next_plan = yield from _plan_and_apply(connection, again, options, outcome)
     return next_plan or plan
+
+
+def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:
+    """Log the effects of a plan, and warn if stored objects expire at once, or may do so."""
+    for each in plan.classes:
+        for text in each.effects:
+            PLAN_LOG.warning("%s: %s", each.name, printable(text))
+        if each.expiring_objects != 0 and options.switch:  # without the switch, the class keeps its settings
+            Warnings.objects_expire(each.name, each.expiry)
 
 
 class _Execution:
@@ -102,7 +138,9 @@ class _Execution:
         classes: Sequence[WantedClass],
         options: ApplyOptions,
         inventory: Inventory,
+        outcome: RunOutcome,
     ) -> None:
+        self._outcome = outcome
         self._connection = connection
         self._patience = patience
         self._wanted = {each.name: each for each in classes}
@@ -114,8 +152,8 @@ class _Execution:
     def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
         """Carry out the plans. Return None when done, or the wanted classes if they have to be planned again.
 
-        After an error, the sources are made writable again where possible, and the error is extended with the state of
-        each unfinished class.
+        After an error, the sources are made writable again where possible, and the state of each unfinished class is
+        recorded.
         """
         try:
             return (yield from self._connection.steps(self._run(plans)))
@@ -126,11 +164,7 @@ class _Execution:
                 waits = isinstance(error, Exception)  # after Ctrl-C or a cancellation, don't wait for the server
                 stop = self._patience.retry_any_error(self._stop) if waits else self._stop()
                 yield from self._connection.steps(stop)
-            notes = [note for each in self._unfinished.values() if (note := each.describe())]
-            if isinstance(error, MigrationError) and notes:
-                raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
-            for note in notes:
-                error.add_note(note)
+            self._outcome.stop(self._unfinished)
             raise
 
     def _run(self, plans: Sequence[ClassPlan]) -> Flow[list[WantedClass] | None]:
@@ -273,6 +307,7 @@ class _Execution:
                 wanted = self._wanted[plan.name].definition
                 yield from self._patience.retry_flow(partial(change_by_calls, wanted, self._version))
                 yield from self._patience.retry_flow(partial(check_settings, wanted, plan.name, self._version))
+                self._outcome.finished.add(plan.name)
         except WeaviateBaseError:
             yield from self._clean_up(copied)
             raise
@@ -281,6 +316,7 @@ class _Execution:
     def _clean_up(self, plans: Sequence[ClassPlan]) -> Flow[None]:
         """Clean up after each copied class. A `MigrationError` for one class is raised after all classes were tried."""
         kept: list[str] = []
+        self._outcome.switched |= {plan.name for plan in plans}
         for plan in plans:
             try:
                 yield from self._patience.retry_any_error(self._unfinished[plan.name].clean_up)

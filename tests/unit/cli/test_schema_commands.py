@@ -153,3 +153,27 @@ def test_typed_classes_are_generated_and_verified_under_the_old_name(command):
 
         assert made["verify"](client) == weaviate.classes.differences(client.schema.get(), [made["Article"]]) == []
     assert "Article_v2" not in Path("made.py").read_text()
+
+
+def want_ttl(**ttl):
+    until = {"name": "until", "dataType": ["date"]}
+    settings = {"enabled": True, "deleteOn": "until", **ttl}
+    Path("wanted.json").write_text(json.dumps({"class": "Article", "properties": [until], "objectTtlConfig": settings}))
+
+
+def test_a_time_to_live_without_its_duration_is_refused(command):
+    want_ttl(timeToLive=60)
+
+    applied = command("schema", "apply", "wanted.json", "--url", "a.db", "--yes")
+
+    assert (applied.status, applied.out) == (1, "")
+    assert "'defaultTtl', in seconds" in applied.err
+
+
+def test_an_error_says_which_changes_took_effect(command):
+    want_ttl(defaultTtl=1.5)
+
+    applied = command("schema", "apply", "wanted.json", "--url", "a.db", "--yes")
+
+    assert applied.status == 1
+    assert "These changes of Article took effect: add until (date)." in applied.err

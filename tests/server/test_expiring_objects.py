@@ -1,0 +1,52 @@
+"""The number of objects that a plan announces for a time to live, and the number that a real server deletes."""
+
+import time
+from datetime import UTC, datetime, timedelta
+from uuid import uuid4
+
+import pytest
+
+import weaviate
+from tests.servers import NEWEST
+
+DAY = 86_400
+
+
+@pytest.fixture(params=["1.39", NEWEST])
+def client(request, server):
+    env = {"OBJECTS_TTL_DELETE_SCHEDULE": "@every 1s", "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s"}
+    with weaviate.Client(server(request.param, env=env).url) as client:
+        yield client
+
+
+def count_once_below(client, name, limit):
+    """Wait for the server's deletion, and return the number of objects that it leaves."""
+    deadline = time.monotonic() + 60
+    while (left := len(list(client.data_object.iterate(name)))) > limit and time.monotonic() < deadline:
+        time.sleep(0.2)
+    return left
+
+
+@pytest.mark.parametrize(
+    ("start", "seconds", "expiring"),
+    [
+        ("at", 3 * DAY, 2),
+        ("at", -2 * DAY, 7),
+        ("_creationTimeUnix", 0, 11),
+        ("_lastUpdateTimeUnix", 0, 11),
+    ],
+)
+def test_the_server_deletes_what_the_plan_announces(client, start, seconds, expiring):
+    name = f"Order{uuid4().hex}"
+    properties = [{"name": "at", "dataType": ["date"]}]
+    client.schema.create_class(
+        {"class": name, "properties": properties, "invertedIndexConfig": {"indexTimestamps": True}}
+    )
+    rows = [{"at": datetime.now(UTC) + timedelta(days=days + 0.5)} for days in range(-5, 5)]
+    client.batch.import_objects([*rows, {"note": "no date"}], name)
+    ttl = {"enabled": True, "deleteOn": start, "defaultTTL": seconds}
+
+    with pytest.warns(UserWarning, match=f"deletes {expiring} stored objects"):
+        client.schema.apply({"class": name, "objectTtlConfig": ttl})
+
+    assert count_once_below(client, name, 11 - expiring) == 11 - expiring

@@ -1,0 +1,157 @@
+"""A plan says how long a new time to live is, and how many stored objects it deletes."""
+
+import warnings
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+import weaviate
+from tests.unit.support import answer
+from weaviate import Tenant, TenantActivityStatus
+from weaviate.local import LocalTransport
+
+DAY = 86_400
+PLACED = {"name": "placed", "dataType": ["date"]}
+ORDER = {"class": "Order", "vectorizer": "none", "properties": [PLACED, {"name": "paid", "dataType": ["date"]}]}
+TENANTS = {"multiTenancyConfig": {"enabled": True, "autoTenantActivation": True}}
+
+
+class Shop:
+    """A class of orders that are 0.5 to 9.5 days old, in each tenant. `queries` counts the client's queries."""
+
+    def __init__(self, *tenants, **settings):
+        self.server, self.queries, self.refusal = LocalTransport(), 0, None
+        self.client = weaviate.Client(":memory:", transport=self)
+        self.client.schema.create_class(ORDER | settings)
+        dates = [datetime.now(UTC) - timedelta(days=days + 0.5) for days in range(10)]
+        if tenants:
+            self.client.schema.add_class_tenants("Order", tenants)
+        for tenant in tenants or [None]:
+            self.client.batch.import_objects([{"placed": date, "paid": date} for date in dates], "Order", tenant=tenant)
+
+    def send(self, request, deadline):
+        is_query = "graphql" in request.target or "grpc" in request.target
+        self.queries += is_query
+        return (is_query and self.refusal) or self.server.send(request, deadline)
+
+    def close(self):
+        pass
+
+    def plan(self, wanted, **options):
+        return self.client.schema.diff(wanted, **options).classes[0]
+
+
+def ttl(seconds, start="placed"):
+    return {"objectTtlConfig": {"enabled": True, "deleteOn": start, "defaultTtl": seconds}}
+
+
+@pytest.mark.parametrize(
+    ("seconds", "words", "objects"),
+    [
+        (90, "90 seconds after", 10),
+        (0, "0 seconds after", 10),
+        (-3600, "1 hour before", 10),
+        (7 * DAY, "7 days after", 3),
+        (7 * DAY + 1, "604,801 seconds (about 7 days) after", 3),
+    ],
+)
+def test_a_plan_gives_the_duration_and_the_objects_that_expire(seconds, words, objects):
+    plan = Shop().plan(ORDER | ttl(seconds))
+
+    assert plan.expiring_objects == objects
+    assert plan.effects == (
+        f"Each object expires {words} its date in placed. The server deletes {objects} stored objects at once.",
+    )
+
+
+@pytest.mark.parametrize(("change", "objects"), [(ttl(9 * DAY), 1), (ttl(20 * DAY, "paid"), 0)])
+def test_a_shorter_duration_and_another_date_are_counted(change, objects):
+    plan = Shop(**ttl(20 * DAY)).plan(ORDER | change)
+
+    assert (plan.expiring_objects, len(plan.effects)) == (objects, 1)
+
+
+@pytest.mark.parametrize("change", [ttl(30 * DAY), {"objectTtlConfig": {"enabled": False}}, {"description": "new"}])
+def test_other_changes_count_nothing(change):
+    shop = Shop(**ttl(20 * DAY))
+
+    plan = shop.plan(ORDER | change)
+
+    assert (plan.effects, shop.queries) == ((), 0)
+
+
+def test_a_new_class_has_only_the_duration():
+    plan = weaviate.Client(":memory:").schema.diff(ORDER | ttl(90 * DAY))
+
+    assert plan.classes[0].effects == ("Each object expires 90 days after its date in placed.",)
+
+
+def test_a_renamed_date_is_counted_under_its_old_name():
+    wanted = {"class": "Order", "properties": [PLACED | {"name": "since"}]} | ttl(7 * DAY, "since")
+
+    assert Shop().plan(wanted, rename={"Order.placed": "since"}).expiring_objects == 3
+
+
+def test_nothing_expires_by_the_creation_time_of_a_copy():
+    wanted = ORDER | ttl(60, "_creationTimeUnix") | {"invertedIndexConfig": {"indexTimestamps": True}}
+
+    plan = Shop().plan(wanted, accept=["ttl"])
+
+    assert plan.expiring_objects == 0
+    assert "the time counts from its copy" in plan.effects[0]
+
+
+def test_all_active_tenants_are_counted_and_the_others_stay_inactive():
+    shop = Shop("a", "b", "z", **TENANTS)
+    assert shop.plan(ORDER | ttl(7 * DAY)).expiring_objects == 9
+    shop.client.schema.update_class_tenants("Order", [Tenant("z", TenantActivityStatus.COLD)])
+
+    plan = shop.plan(ORDER | ttl(7 * DAY))
+
+    assert plan.expiring_objects is None
+    assert "at least 6 stored objects at once: the count leaves out 1 inactive tenant" in plan.effects[0]
+    assert shop.client.schema.get_class_tenant("Order", "z").activity_status == "COLD"
+
+
+@pytest.mark.parametrize(
+    ("change", "reason"),
+    [
+        (ttl(60), "the count failed"),
+        (ttl(60, "_lastUpdateTimeUnix"), "the class lacks indexTimestamps"),
+        (ttl(10**15), "the duration is too long"),
+    ],
+)
+def test_what_can_not_be_counted_is_unknown(change, reason):
+    shop = Shop()
+    shop.refusal = answer(403, {"error": [{"message": "forbidden"}]})
+
+    plan = shop.plan(ORDER | change)
+
+    assert plan.expiring_objects is None
+    assert f"is unknown: {reason}" in plan.effects[0]
+
+
+def test_apply_warns_and_goes_on():
+    client = Shop().client
+
+    with pytest.warns(UserWarning, match="90 seconds.*deletes 10 stored objects") as caught:
+        client.schema.apply(ORDER | ttl(90))
+
+    assert caught[0].filename == __file__
+    assert client.schema.get("Order")["objectTtlConfig"]["enabled"]
+
+
+def test_the_warning_as_an_error_stops_apply_before_any_change():
+    client = Shop().client
+    before = client.schema.get()
+
+    with warnings.catch_warnings(action="error"), pytest.raises(UserWarning):
+        client.schema.apply({"classes": [{"class": "Other"}, ORDER | ttl(90)]})
+
+    assert client.schema.get() == before
+
+
+def test_apply_does_not_warn_if_nothing_expires(recwarn):
+    Shop().client.schema.apply(ORDER | ttl(90 * DAY))
+
+    assert not recwarn

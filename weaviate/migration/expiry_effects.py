@@ -1,0 +1,141 @@
+"""What a plan says about a new or shorter time to live: its duration, and how many stored objects expire at once."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import has_tenants, properties_by_name, section
+from weaviate._core.time_to_live import TimeToLive
+from weaviate._query.conditions import combined
+from weaviate._query.stages import QueryApi
+from weaviate._server import schema_calls
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.migration_plan import LOG
+from weaviate.migration.role_checks import read_permissions
+
+if TYPE_CHECKING:
+    from weaviate._server.catalog import Inventory
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.migration.migration_plan import ClassPlan
+    from weaviate.migration.wanted_schema import WantedClass
+    from weaviate.types import JsonObject
+
+_LONGEST = timedelta(days=200 * 365)
+"""The longest duration for which objects are counted. Servers compare dates wrongly before 1678 and after 2261."""
+
+_FIRST_RIGHT_TIMESTAMP = 10**9
+"""September 2001, in seconds. Servers compare timestamps as text, so an earlier one is later than today's to them."""
+
+
+@dataclass
+class _Count:
+    """The objects that are known to expire at once. `gaps` has the reasons why there may be more."""
+
+    objects: int = 0
+    gaps: list[str] = field(default_factory=list[str])
+
+    def __str__(self) -> str:
+        if not self.gaps:
+            if not self.objects:
+                return "No stored object expires at once."
+            return f"The server deletes {count_text(self.objects, 'stored object')} at once."
+        reasons = ", and ".join(self.gaps)
+        if not self.objects:
+            return f"The number of stored objects that expire at once is unknown: {reasons}."
+        return f"The server deletes at least {count_text(self.objects, 'stored object')} at once: {reasons}."
+
+
+def with_expiry(
+    connection: BaseConnection, plan: ClassPlan, wanted: WantedClass, inventory: Inventory
+) -> Flow[ClassPlan]:
+    """Return the plan with an effect for a time to live that is new or shorter, or counts from another date.
+
+    Any other plan is returned as it is, without a request.
+    """
+    stored = inventory.classes.get(plan.stored_as)
+    new = TimeToLive.of(compare_class(wanted, stored, inventory.version).definition if stored else wanted.definition)
+    if new is None:
+        return plan
+    text = f"Each object expires {new}."
+    if stored is None:
+        return replace(plan, effects=(*plan.effects, text))
+    sources = _sources(new, stored, wanted)
+    old = TimeToLive.of(stored)
+    if old and sources == [old.start] and not _expires_earlier(new, old):
+        return plan
+    count = _Count()
+    if plan.order and new.is_by_timestamp:
+        text += " No stored object expires at once, because the time counts from its copy."
+    else:
+        count = yield from _count_expired(connection, stored, sources, new.seconds, inventory.version)
+        text += f" {count}"
+    return replace(
+        plan, effects=(*plan.effects, text), expiring_objects=None if count.gaps else count.objects, expiry=text
+    )
+
+
+def _expires_earlier(new: TimeToLive, old: TimeToLive) -> bool:
+    """Return True if the duration `new` is shorter than `old`, or so long that the server may delete every object."""
+    longest = time.time() - _FIRST_RIGHT_TIMESTAMP if new.is_by_timestamp else _LONGEST.total_seconds()
+    return new.seconds < old.seconds or new.seconds > max(old.seconds, longest)
+
+
+def _sources(ttl: TimeToLive, stored: JsonObject, wanted: WantedClass) -> list[str]:
+    """Return the timestamp, or the stored properties, that have the dates from which a time to live will count."""
+    if ttl.is_by_timestamp:
+        return [ttl.start]
+    return [name for name in properties_by_name(stored) if wanted.renames.get(name, name) == ttl.start]
+
+
+def _count_expired(
+    connection: BaseConnection, stored: JsonObject, sources: list[str], seconds: int, version: tuple[int, ...]
+) -> Flow[_Count]:
+    """Count the objects whose date in one of the `sources` is `seconds` old. Inactive tenants stay inactive."""
+    name = stored["class"]
+    count = _Count(gaps=[reason for source in sources if (reason := _why_no_filter(stored, source))])
+    if abs(seconds) > _LONGEST.total_seconds():
+        count.gaps.append("the duration is too long for the server's dates")
+    if count.gaps or not sources:  # no object has a value for a new property
+        return count
+    # The server's own filter: https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index_objects_ttl.go
+    latest = (datetime.now(UTC) - timedelta(seconds=seconds)).isoformat()
+    filters = [{"path": [source], "operator": "LessThanEqual", "valueDate": latest} for source in sources]
+    where = filters[0] if len(filters) == 1 else combined("Or", *filters)
+    try:
+        for tenant in (yield from _tenants_to_count(stored, count, version)):
+            count.objects += yield from QueryApi(connection).count(name, tenant, where)
+    except WeaviateBaseError as error:
+        LOG.info("The objects of %s that expire could not be counted: %s", name, error)
+        count.gaps.append(f"the count failed ({error!s:.200})")
+    return count
+
+
+def _tenants_to_count(stored: JsonObject, count: _Count, version: tuple[int, ...]) -> Flow[list[str | None]]:
+    """Return the active tenants, or `[None]` for a class without tenants. Add the others to the gaps of `count`."""
+    if not has_tenants(stored):
+        return [None]
+    tenants = yield from schema_calls.read_tenants(stored)
+    active: list[str | None] = [name for name, status in tenants.items() if status == "HOT"]
+    if inactive := len(tenants) - len(active):
+        count.gaps.append(f"the count leaves out {count_text(inactive, 'inactive tenant')}")
+    if (yield from read_permissions(version)).may_miss_tenants(stored["class"]):
+        count.gaps.append("you may not read all tenants")
+    return active
+
+
+def _why_no_filter(stored: JsonObject, source: str) -> str | None:
+    """Return the reason why a class can't be filtered by the dates of a property or timestamp, or None."""
+    item = properties_by_name(stored).get(source)
+    if item is None:
+        return (
+            None if section(stored, "invertedIndexConfig").get("indexTimestamps") else "the class lacks indexTimestamps"
+        )
+    if item["dataType"] != ["date"]:
+        return f"{source} is not stored as a date"
+    return None if item.get("indexFilterable") or item.get("indexRangeFilters") else f"{source} has no index"

@@ -1,0 +1,140 @@
+"""Role checks: whether the caller may run a migration, and whether other roles keep their access afterwards.
+
+The server authorizes a request to an alias against the class behind the alias. Its lists omit whatever the caller may
+not read.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from weaviate._core.definitions import has_tenants, section
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_list, decode_object
+from weaviate.migration.checkpoints import checkpoint_class
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.migration.checkpoints import CopyOrder
+    from weaviate.types import JsonObject
+
+_FIRST_WITH_OWN_INFO = (1, 29)
+
+_ALL = "*"
+"""A stand-in for "every name". Only a permission whose pattern covers all names matches it."""
+
+
+@dataclass(frozen=True)
+class RoleAccess:
+    """The permissions of the caller (`own`) and of each visible role. `own` is empty on servers without roles."""
+
+    own: Sequence[JsonObject]
+    roles: Mapping[str, Sequence[JsonObject]]
+
+    @property
+    def may_miss_roles(self) -> bool:
+        """True if the server can have roles that the caller does not see."""
+        return bool(self.own) and not any(map(_reads_all_roles, self.own))
+
+    def may_miss_tenants(self, name: str) -> bool:
+        """Return True if the class can have tenants that the server omits from the caller's list."""
+        for_all = [item for item in self.own if _matches(section(item, "tenants").get("tenant"), _ALL)]
+        return bool(self.own) and not _allows(for_all, "read_tenants", name)
+
+    def reason_to_keep(self, source: str, successor: str, *, has_alias: bool) -> str | None:
+        """Return the reason why the class must keep the name `source`, or None if its objects can move to `successor`.
+
+        `successor` is the name of the new class that would replace `source`. A move to that class is unsafe in each of
+        these cases:
+
+        * A role would lose access.
+        * The caller lacks the permission to read all classes and aliases, some of which could lead to `source`.
+        * The caller can't read all roles, and programs don't use the class through an alias yet (`has_alias` is False).
+        """
+        if not self.own:
+            return None
+        if role := self.locked_out(source, successor):
+            return f"the role {role} has permissions for {source} that it lacks for {successor}"
+        if not (_allows(self.own, "read_collections", _ALL) and _allows(self.own, "read_aliases", _ALL)):
+            return f"you may not read all classes and aliases, and others may lead to {source}"
+        if self.may_miss_roles and not has_alias:  # moving an existing alias is less risky than a refill
+            return f"you may not read all roles, and some may name {source}"
+        return None
+
+    def locked_out(self, source: str, successor: str) -> str | None:
+        """Return the name of a role that has a permission for `source` but not for `successor`, or None.
+
+        `successor` is the name of the new class that would replace the class `source`.
+        """
+        for role, permissions in self.roles.items():
+            actions = {item["action"] for item in permissions if "aliases" not in item}
+            if any(
+                _allows(permissions, each, source) and not _allows(permissions, each, successor) for each in actions
+            ):
+                return role
+        return None
+
+    def missing(self, name: str, order: CopyOrder) -> list[str]:
+        """Return the permissions that the caller lacks for the migration of a class."""
+        needed = dict.fromkeys(_needed(name, order) if self.own else ())
+        return [
+            f"{action} for {owner}" for action, owner, alias in needed if not _allows(self.own, action, owner, alias)
+        ]
+
+
+def read_permissions(version: tuple[int, ...]) -> Flow[RoleAccess]:
+    """Read the permissions of the caller, and of all roles that the caller may see."""
+    if version < _FIRST_WITH_OWN_INFO:
+        return RoleAccess((), {})
+    response = yield operations.get_own_info.build()
+    if response.status_code in {401, 404, 422}:  # anonymous access, or local mode
+        return RoleAccess((), {})
+    roles: list[JsonObject] = decode_object(response, "Get the own roles").get("roles") or []
+    own: list[JsonObject] = [item for role in roles for item in role.get("permissions") or ()]
+    if own:
+        response = yield operations.get_roles.build()
+        if response.status_code != 403:
+            roles += decode_list(response, "Get roles")
+    return RoleAccess(own, {role["name"]: role.get("permissions") or [] for role in roles})
+
+
+def _needed(name: str, order: CopyOrder) -> Iterator[tuple[str, str, str]]:
+    """Yield (action, class, alias) for each permission that the caller needs to finish the switch and clean up."""
+    for owner in (order.source, order.copy, checkpoint_class(name)):
+        if owner != order.copy or order.refills:
+            yield "delete_collections", owner, _ALL
+    kinds = ["collections", "data"]
+    if has_tenants(order.definition):
+        kinds.append("tenants")
+    for kind in kinds:
+        for verb in ("create", "read", "update"):
+            yield f"{verb}_{kind}", order.successor, _ALL
+    if not order.refills:
+        yield "update_aliases", order.copy, order.name
+    if not order.refills and order.name == order.source:
+        yield "create_aliases", order.copy, order.name
+
+
+def _allows(permissions: Sequence[JsonObject], action: str, name: str, alias: str = _ALL) -> bool:
+    actions = {action, f"manage_{action.partition('_')[2]}"}
+    scopes = [each for item in permissions if item["action"] in actions for each in item.values() if is_object(each)]
+    return any(_matches(each.get("collection"), name) and _matches(each.get("alias"), alias) for each in scopes)
+
+
+def _matches(pattern: str | None, name: str) -> bool:
+    """Return True if a permission's pattern matches a name. A pattern is a regular expression with * for any text."""
+    try:
+        return re.fullmatch((pattern or "*").replace("*", ".*"), name) is not None
+    except re.error:
+        return False
+
+
+def _reads_all_roles(permission: JsonObject) -> bool:
+    scope = section(permission, "roles")
+    may_read = permission["action"] in {"read_roles", "manage_roles"}
+    return may_read and scope.get("role") == "*" and scope.get("scope") == "all"
