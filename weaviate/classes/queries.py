@@ -254,7 +254,7 @@ class TypedGetQuery(
         if places := self._places_without_uuid():
             found = [with_uuids_aside(row, places) for row in found]
         rows: list[Any] = [from_row(model, row, origin=origin) for row in found]
-        return rows if self._reader is None else [self._reader.read(row) for row in rows]
+        return rows if self._reader is None else self._reader.read_all(rows)
 
     _read = rows
 

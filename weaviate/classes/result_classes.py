@@ -11,7 +11,6 @@ from __future__ import annotations
 import datetime
 import inspect
 import uuid
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
@@ -23,13 +22,14 @@ from weaviate.classes.property import GeoCoordinates, PhoneNumber
 from weaviate.classes.property_paths import Selectable, field
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
-from weaviate.classes.result_fields import Field, assigned_names, fields_of, is_result_class
-from weaviate.classes.result_values import MismatchError, check_value, converted, options_of
+from weaviate.classes.result_fields import Field, fields_of, has_own_code, is_result_class
+from weaviate.classes.result_objects import Plans, Row, create
+from weaviate.classes.result_values import MismatchError, converted, options_of
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from graphql.language import SelectionNode
 
@@ -89,75 +89,53 @@ def _choices(result_class: type[object]) -> dict[str, _Choice]:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class ResultReader:
-    """Selects the fields of a result class, and creates its objects from typed objects.
-
-    `assigned` are the fields that the class assigns itself, in `__post_init__`.
-    """
+    """Selects the fields of a result class, and creates its objects from typed objects."""
 
     result_class: Any
     selection: tuple[SelectionNode, ...]
     fields: tuple[_FieldReader, ...]
-    assigned: frozenset[str]
 
-    def read(self, record: Record, owner: Record | None = None) -> Any:
-        """Convert a typed object to an instance of the result class. Raises `ResultValueError` if it does not fit.
+    def read_all(self, records: Iterable[Record]) -> list[Any]:
+        """Convert the typed objects of one response. Raises `ResultValueError` if one of them does not fit."""
+        plans: Plans = {}  # not kept, so that no query or thread changes the results of another
+        return [self.read(record, record, plans) for record in records]
+
+    def read(self, record: Record, owner: Record, plans: Plans) -> Any:
+        """Convert a typed object to an instance of the result class.
 
         For a nested object, `owner` is the object that contains it, which error messages name.
         """
-        owner = record if owner is None or isinstance(record, Model) else owner
-        values: dict[str, Any] = {}
+        owner = record if isinstance(record, Model) else owner
         try:
-            for reader in self.fields:
-                reader.fill(values, record, owner)
-            return self._create(values)
+            row = self._row(record, owner, plans)
+            if self.fields[0].class_has_code:
+                return create(self.result_class, row, lambda: self._row(record, owner, plans), plans)
+            for error in row.errors.values():
+                raise error
+            return self.result_class(**(row.stored | row.converted))
         except ResultValueError:
             raise
         except (TypeError, ValueError) as error:
             name = f"{type(owner).__name__} {additional_of(owner).get('id')}"
             raise ResultValueError(f"{name} does not fit {self.result_class.__name__}: {error}") from error
 
-    def _create(self, stored: dict[str, Any]) -> Any:
-        """Call the result class with the values converted to the annotations of their fields.
-
-        A class may convert values itself. So it gets the stored value of each field that can't be converted here, or
-        that its `__post_init__` assigns. If it turns out to need the other form, it is called once more.
-        """
-        values = dict(stored)
-        unconverted = [reader for reader in self.fields if not reader.convert(values)]
-        changed = [reader for reader in self.fields if values.get(reader.key) is not stored.get(reader.key)]
-        if own := [reader for reader in changed if reader.attribute in self.assigned]:
-            try:
-                return self._checked(values | {reader.key: stored[reader.key] for reader in own}, unconverted + own)
-            except ValueError:  # the class rejects the object
-                raise
-            except Exception:  # noqa: BLE001 - the class does not convert these fields, it only adjusts them
-                return self._checked(values, unconverted)
-        try:
-            return self._checked(values, unconverted)
-        except Exception:
-            if changed:  # the class may convert them elsewhere, such as in its own `__init__`
-                with suppress(Exception):  # the first error is reported
-                    return self._checked(stored, unconverted + changed)
-            raise
-
-    def _checked(self, values: dict[str, Any], unconverted: list[_FieldReader]) -> Any:
-        """Call the result class. Raises `TypeError` unless the class has converted the fields of `unconverted`."""
-        try:
-            result = self.result_class(**values)
-        except (AttributeError, TypeError):
-            for reader in unconverted:  # a value of the wrong type is the likely cause
-                reader.check(values[reader.key])
-            raise
-        for reader in unconverted:
-            reader.check(result[reader.key] if is_object(result) else getattr(result, reader.attribute, None))
-        return result
+    def _row(self, record: Record, owner: Record, plans: Plans) -> Row:
+        row = Row(self.fields)
+        for reader in self.fields:
+            reader.fill(row, record, owner, plans)
+        return row
 
 
 class _FieldReader:
     """Selects and reads one field of a result class. `parents` are the enclosing result classes, innermost last."""
 
+    # Older pickles lack these attributes.
+    class_has_code = True
+    _offers_typed_objects = False
+    _problem: str | None = None
+
     def __init__(
-        self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...]
+        self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...], has_code: bool
     ) -> None:
         if choice and hasattr(parents[-1], "_field_defaults"):  # the default of a NamedTuple's field is the marker
             target = target._replace(has_default=False)
@@ -166,63 +144,100 @@ class _FieldReader:
         self._types, self._container = tuple(target.types), target.container
         self._is_required = choice.is_required if choice else not (target.has_default or target.allows_none)
         self._may_be_empty = choice is None and self._is_required and self._container is not None
-        self._needs_list = target.needs_list
         self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
         self._checks_type = not hasattr(parents[-1], "__pydantic_validator__")
-        self._readers = self._inner_readers(parents)
+        self.class_has_code = has_code
+        self._offers_typed_objects = has_code and self._has_inner_classes and target.has_plain_items
+        try:
+            self._readers = self._inner_readers(parents)
+        except QueryTypeError as error:
+            if not self._offers_typed_objects:
+                raise
+            self._readers, self._problem = {}, str(error)  # no error if the class fills the field itself
 
-    @property
+    @cached_property
     def key(self) -> str:
         """The field's keyword in the constructor."""
         return self._field.key
 
-    @property
+    @cached_property
     def attribute(self) -> str:
         """The field's name on an object."""
         return self._field.name
 
     @cached_property
+    def is_choice(self) -> bool:
+        """True for an enum or a `Literal`."""
+        return self._field.is_choice
+
+    @cached_property
     def _options(self) -> list[Any]:
         return options_of(self._field.annotation)
+
+    @cached_property
+    def _needs_list(self) -> bool:
+        return self._field.needs_list
+
+    @cached_property
+    def _inner_classes(self) -> list[Any]:
+        return [kind for kind in self._types if is_result_class(kind)]
+
+    @property
+    def _has_inner_classes(self) -> bool:
+        return isinstance(self._source, (ObjectExpression, ReferenceExpression)) and bool(self._inner_classes)
 
     def selection(self) -> list[SelectionNode]:
         """Return the GraphQL fields that a query must select to fill this field."""
         source: Any = self._source
         if not self._readers:
             return [source._node()]
+        whole = [source._node()] if self._offers_typed_objects else []
         if isinstance(self._source, ReferenceExpression):
             steps = {source._step_to(model.__collection__): reader for model, reader in self._readers.items()}
-            return [step.wrap(node) for step, reader in steps.items() for node in reader.selection]
+            return whole + [step.wrap(node) for step, reader in steps.items() for node in reader.selection]
         node = field(source._name, *self._readers[source._kind].selection)
-        return [node if source._step is None else source._step.wrap(node)]
+        return [*whole, node if source._step is None else source._step.wrap(node)]
 
-    def fill(self, values: dict[str, Any], record: Record, owner: Record) -> None:
-        """Add the value of the field to `values`, unless its default applies."""
-        value = self._shaped(self._stored(self._source, record), owner)
+    def fill(self, row: Row, record: Record, owner: Record, plans: Plans) -> None:
+        """Add the value of the field to `row`, unless its default applies."""
+        found = self._stored(self._source, record)
+        value = self._shaped(found, owner, plans, {} if self._offers_typed_objects else self._readers)
         if value is None and self._may_be_empty:  # servers don't distinguish empty and missing lists
             value = self._container()
         if value is None and self._is_required:
             failure = section(additional_of(record), "generate").get("error")
             hint = f"The generation failed: {failure}" if failure else "If it may be missing, use `| None` and pick"
             raise ValueError(f"{self._name} is required, but the object has no value for it. {hint}")
-        if value is not None or not self._field.has_default:
-            values[self._field.key] = value
-
-    def convert(self, values: dict[str, Any]) -> bool:
-        """Convert the field's entry in `values` to its annotation. Return False if that is impossible."""
-        if self._checks_type and values.get(self.key) is not None:
-            try:
-                values[self.key] = converted(values[self.key], self._options)
-            except MismatchError:
-                return False
-        return True
-
-    def check(self, value: Any) -> None:
-        """Raise `TypeError` unless a value has the type of the field's annotation."""
+        if value is None:
+            if not self._field.has_default:
+                row.stored[self.key] = None
+            return
+        row.stored[self.key] = value
         try:
-            check_value(value, self._options)
+            result = self.converted(
+                self._nested(found, owner, plans) if self._offers_typed_objects and found else value
+            )
+        except (TypeError, ValueError) as error:
+            row.errors[self.key] = error
+        else:
+            if result is not value:
+                row.converted[self.key] = result
+
+    def converted(self, value: Any) -> Any:
+        """Return a value with the type of the field's annotation. Raises `TypeError` if that is impossible."""
+        if not self._checks_type:
+            return value
+        if self._inner_classes and isinstance(value, (GeoCoordinates, PhoneNumber)):
+            value = self._own_class(value)
+        try:
+            return converted(value, self._options)
         except MismatchError as error:
             raise TypeError(f"{self._name} is {error}: change its annotation") from None
+
+    def _nested(self, found: Any, owner: Record, plans: Plans) -> Any:
+        if self._problem is not None:
+            raise TypeError(self._problem)
+        return self._shaped(found, owner, plans, self._readers)
 
     def _stored(self, source: Selectable[Any], record: Any) -> Any:
         if (step := source._step) is not None:
@@ -236,34 +251,33 @@ class _FieldReader:
             return value if self._container is None else with_lists(value)
         return None if record._data.get(source._name) is None else record._resolve(source._property)
 
-    def _shaped(self, value: Any, owner: Record) -> Any:
-        """Return one value or a container, as the field has it, with result classes in place of typed objects."""
+    def _shaped(self, value: Any, owner: Record, plans: Plans, readers: Mapping[Any, ResultReader]) -> Any:
+        """Return one value or a container, as the field has it. `readers` replace typed objects by result classes."""
         if value is None:
             return None
         if not is_list(value):
             if self._needs_list:
                 raise TypeError(f"{self._name} is a list, but the value is {value!r:.80}: change its annotation")
-            return self._item(value, owner)
-        if self._readers:  # a reference may also lead to classes that the field does not ask for
-            value = [item for item in value if item.__class__ in self._readers]
-        items = [self._item(item, owner) for item in value]
+            return readers[value.__class__].read(value, owner, plans) if readers else self._item(value)
+        if readers:  # a reference may also lead to classes that the field does not ask for
+            items = [readers[item.__class__].read(item, owner, plans) for item in value if item.__class__ in readers]
+        else:
+            items = [self._item(item) for item in value]
         if self._container is not None:
             return self._container(items)
-        return self._only(items) if self._readers or self._is_simple else items
+        return self._only(items) if readers or self._is_simple else items
 
-    def _item(self, value: Any, owner: Record) -> Any:
-        if self._readers:
-            return self._readers[value.__class__].read(value, owner)
+    def _item(self, value: Any) -> Any:
         if isinstance(value, Model) and (uuid.UUID in self._types or str in self._types):
             value = uuid.UUID(additional_of(value)["id"])
         if isinstance(value, uuid.UUID) and self._types == (str,):
             return str(value)
-        return self._own_class(value) if isinstance(value, (GeoCoordinates, PhoneNumber)) else value
+        return value
 
     def _own_class(self, value: GeoCoordinates | PhoneNumber) -> Any:
         """Return coordinates or a phone number as the first result class of the annotation that they can fill."""
-        if self._checks_type and type(value) not in self._types:
-            for kind in filter(is_result_class, self._types):
+        if type(value) not in self._types:
+            for kind in self._inner_classes:
                 fields = [item for item in fields_of(kind) if hasattr(value, item.name) or not item.has_default]
                 if fields and all(hasattr(value, item.name) for item in fields):
                     parts = {item.key: (getattr(value, item.name), options_of(item.annotation)) for item in fields}
@@ -281,14 +295,13 @@ class _FieldReader:
         Each reader uses the first matching result class in the field's annotation. Other kinds of fields have no
         readers.
         """
-        source, classes = self._source, [kind for kind in self._types if is_result_class(kind)]
-        if not classes or not isinstance(source, (ObjectExpression, ReferenceExpression)):
+        if not self._has_inner_classes:
             return {}
-        linked: Any = source._property
+        linked: Any = self._source._property
         readers: dict[Any, ResultReader] = {}
         errors: dict[type, QueryTypeError] = {}
         for kind in linked.models() if linked.is_reference else [linked.kind]:
-            for result_class in classes:
+            for result_class in self._inner_classes:
                 try:
                     readers.setdefault(kind, _reader(kind, result_class, parents))
                 except QueryTypeError as error:
@@ -312,17 +325,18 @@ def _reader(kind: Any, result_class: type, parents: tuple[type, ...]) -> ResultR
     if result_class in parents:
         raise QueryTypeError(f"{result_class.__name__} contains itself: use another result class for the inner level")
     fields, choices = fields_of(result_class), _choices(result_class)
+    has_code = has_own_code(result_class)
     readers: list[_FieldReader] = []
     for item in fields:
         choice, name = choices.get(item.name), f"{result_class.__name__}.{item.name}"
         source = _checked_source(kind, choice.source, name) if choice else source_by_name(kind, item, name)
         if source is not None:
-            readers.append(_FieldReader(item, source, choice, (*parents, result_class)))
+            readers.append(_FieldReader(item, source, choice, (*parents, result_class), has_code))
     if not readers:
         raise QueryTypeError(f"no field of {result_class.__name__} is a property of {kind.__name__}")
     identity = [field("_additional", field("id"))] if issubclass(kind, Model) else []  # errors name the object
     selection = (*(node for reader in readers for node in reader.selection()), *identity)
-    return ResultReader(result_class, selection, tuple(readers), assigned_names(result_class))
+    return ResultReader(result_class, selection, tuple(readers))
 
 
 def _checked_source(kind: Any, source: Selectable[Any], name: str) -> Selectable[Any]:

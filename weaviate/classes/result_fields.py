@@ -3,16 +3,26 @@
 from __future__ import annotations
 
 import dataclasses
-import dis
+import inspect
 from collections.abc import Collection, Iterable, MutableSequence, Sequence
-from types import FunctionType, NoneType
-from typing import Annotated, Any, NamedTuple, get_args, get_origin, get_type_hints
+from enum import EnumType
+from types import FunctionType, MemberDescriptorType, NoneType
+from typing import Annotated, Any, Literal, NamedTuple, get_args, get_origin, get_type_hints
 
 from weaviate.classes.result_values import options_of
 from weaviate.exceptions import QueryTypeError
+from weaviate.types import is_list_or_tuple, is_object
 
 _MARKS = ("model_validate", "__dataclass_fields__", "__attrs_attrs__", "__required_keys__", "_field_defaults")
 """An attribute of each kind of result class: pydantic model, dataclass, attrs class, TypedDict and NamedTuple."""
+
+_ABSTRACT = (Iterable, Collection, MutableSequence)
+
+_HOOKS = ("__new__", "__init__", "__post_init__", "__attrs_post_init__", "__setattr__", "__getattribute__")
+"""The methods in which a class can replace the value of a field."""
+
+_EARLY_VALIDATORS = ("function-before", "function-wrap", "function-plain")
+"""Pydantic's names for the validators that see a value before its type is checked."""
 
 
 class Field(NamedTuple):
@@ -47,6 +57,20 @@ class Field(NamedTuple):
         """The types that the field's value may have, except None. For a container, these are the types of its items."""
         inner = [(get_args(item) or (Any,))[0] if _container(item) else item for item in options_of(self.annotation)]
         return [option for item in inner for option in options_of(item) if option is not NoneType]
+
+    @property
+    def is_choice(self) -> bool:
+        """True if the annotation names an enum or a `Literal`."""
+        return any(isinstance(kind, EnumType) or get_origin(kind) is Literal for kind in self.types)
+
+    @property
+    def has_plain_items(self) -> bool:
+        """True if the result classes of the field are TypedDicts or NamedTuples, or in an abstract collection.
+
+        A class may fill such a field itself, from the typed objects.
+        """
+        is_abstract = any(get_origin(option) in _ABSTRACT for option in options_of(self.annotation))
+        return is_abstract or all(issubclass(kind, (dict, tuple)) for kind in self.types if is_result_class(kind))
 
 
 def is_result_class(kind: object) -> bool:
@@ -84,22 +108,37 @@ def fields_of(kind: Any) -> list[Field]:
     return [Field(name, name, hints.get(name, Any), name in kind._field_defaults) for name in kind._fields]
 
 
-def assigned_names(kind: type) -> frozenset[str]:
-    """Return the attributes that the `__post_init__` of a result class assigns, also in methods that it calls.
+def has_own_code(kind: Any) -> bool:
+    """Return False if it is certain that a result class keeps its values as they are, or leaves them to pydantic."""
+    if type(kind).__call__ is not type.__call__ and not hasattr(kind, "__required_keys__"):
+        return True
+    if hasattr(kind, "__pydantic_validator__"):
+        return getattr(kind, "__pydantic_custom_init__", False) or _validates_early(kind.__pydantic_core_schema__)
+    if any(item.validator for item in getattr(kind, "__attrs_attrs__", ())):
+        return True
+    # The class that NamedTuple generates can't have a constructor of its own, but its subclasses can.
+    bases = [base for base in kind.__mro__ if base not in (object, dict, tuple)]
+    members = [vars(base) for base in bases if "_field_defaults" not in vars(base)]
+    if any(name in each and not _is_generated(each[name]) for each in members for name in _HOOKS):
+        return True
+    defaults = [each.get(item.name) for item in fields_of(kind) for each in members]
+    return any(inspect.isdatadescriptor(each) and not isinstance(each, MemberDescriptorType) for each in defaults)
 
-    A frozen class assigns with `object.__setattr__(self, "name", value)`, so its strings count too.
-    """
-    assigned: set[str] = set()
-    methods = ["__post_init__", "__attrs_post_init__"]
-    for name in methods:  # the list grows
-        for method in (vars(base).get(name) for base in kind.__mro__):
-            if isinstance(method, FunctionType):
-                code = method.__code__
-                assigned |= {each.argval for each in dis.get_instructions(code) if each.opname == "STORE_ATTR"}
-                if "__setattr__" in code.co_names:
-                    assigned |= {each for each in code.co_consts if isinstance(each, str)}
-                methods += [each for each in code.co_names if each not in methods]
-    return frozenset(assigned)
+
+def _is_generated(method: object) -> bool:
+    """Return True for a method that dataclasses or attrs wrote. A wrong False only costs time."""
+    if not isinstance(method, FunctionType):
+        return False
+    code = method.__code__
+    is_of_attrs = code.co_filename.startswith("<attrs generated") or method.__module__ == "attr._make"
+    return is_of_attrs or code.co_qualname.startswith("__create_fn__.")
+
+
+def _validates_early(schema: object) -> bool:
+    if is_object(schema):
+        kind = schema.get("type")
+        return (isinstance(kind, str) and kind in _EARLY_VALIDATORS) or any(map(_validates_early, schema.values()))
+    return is_list_or_tuple(schema) and any(map(_validates_early, schema))
 
 
 def _attrs_fields(kind: Any, hints: dict[str, Any]) -> list[Field]:
@@ -139,6 +178,6 @@ def _alias(field: Any) -> str | None:
 
 def _container(annotation: Any) -> Any:
     origin = get_origin(annotation) or annotation
-    if origin in (Iterable, Collection, MutableSequence) and any(map(is_result_class, get_args(annotation))):
+    if origin in _ABSTRACT and any(map(is_result_class, get_args(annotation))):
         return list  # with other items, a text or an array may fit as it is
     return list if origin is Sequence else origin if origin in (list, tuple, set, frozenset) else None

@@ -7,15 +7,18 @@ import uuid
 from collections import deque
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
-from enum import Enum
+from enum import Enum, EnumType
 from types import NoneType, UnionType
-from typing import Annotated, Any, Final, Literal, LiteralString, NewType, Union, cast, get_args, get_origin
+from typing import Annotated, Any, Final, Literal, LiteralString, NewType, TypeVar, Union, cast, get_args, get_origin
 
 from weaviate._core.arguments import with_lists
 from weaviate.types import is_mapping
 
 _LARGEST_EXACT_FLOAT = 2**53
+_SCALARS = (str, int, float)
 _COLLECTIONS: tuple[type[Any], ...] = (list, tuple, set, frozenset, deque)
+_PROMOTED: dict[type, tuple[type, ...]] = {float: (int,), complex: (int, float)}
+"""As for type checkers, an int is a float, and both are complex numbers."""
 
 
 class MismatchError(TypeError):
@@ -40,10 +43,22 @@ def options_of(annotation: Any) -> list[Any]:
     alias = cast("Any", origin or annotation)
     if type(alias).__name__ == "TypeAliasType":  # of typing or of typing_extensions
         try:
-            return options_of(alias.__value__)
+            return options_of(_aliased(alias, arguments))
         except NameError:  # the statement `type` may name what is imported only for type checkers
             return [Any]
     return [NoneType if annotation is None else str if annotation is LiteralString else annotation]
+
+
+def _aliased(alias: Any, arguments: tuple[Any, ...]) -> Any:
+    """Return what an alias stands for, with `arguments` in place of its type parameters."""
+    value, parameters = alias.__value__, alias.__type_params__
+    if not arguments or not all(isinstance(each, TypeVar) for each in parameters):
+        return value
+    given = dict(zip(parameters, arguments, strict=False))
+    if isinstance(value, TypeVar):
+        return given.get(value, value)
+    used = getattr(value, "__parameters__", ()) if get_origin(value) else ()
+    return value[tuple(given.get(each, each) for each in used)] if used else value
 
 
 def converted(value: Any, options: list[Any]) -> Any:
@@ -61,7 +76,7 @@ def converted(value: Any, options: list[Any]) -> Any:
             results.append(_as_type(value, option))
         except MismatchError as error:  # of an item
             errors.append(error)
-        except (ArithmeticError, ValueError):
+        except (ArithmeticError, TypeError, ValueError):
             continue
         else:
             if results[-1] is value:
@@ -71,14 +86,10 @@ def converted(value: Any, options: list[Any]) -> Any:
     raise errors[0] if errors else MismatchError(options, value)
 
 
-def check_value(value: Any, options: list[Any]) -> None:
-    """Raise `MismatchError` unless a value has one of the types `options` without being converted."""
-    if converted(value, options) is not value:
-        raise MismatchError(options, value)
-
-
 def _as_type(value: Any, option: Any) -> Any:
     """Return a value as one type. Raises `ValueError` or `ArithmeticError` if that is impossible."""
+    if type(value) in _SCALARS and (option is Decimal or isinstance(option, EnumType)):  # saves time
+        return _as_scalar(value, option)
     kind, arguments = get_origin(option) or option, get_args(option)
     if hasattr(kind, "__required_keys__"):  # a TypedDict, for which a reader has filled a dict
         return _as_scalar(value, dict)
@@ -86,6 +97,8 @@ def _as_type(value: Any, option: Any) -> Any:
         return _as_literal(value, arguments)
     if not _can_be_checked(kind) or (kind is Sequence and hasattr(value, "tolist")):  # arrays are typed as sequences
         return value
+    if arguments and not _are_item_types(kind, arguments):
+        arguments = ()
     if is_mapping(value) or (hasattr(value, "to_dict") and kind in (dict, Mapping)):
         return _as_mapping(value, kind, arguments)
     if type(value) in _COLLECTIONS or (kind in _COLLECTIONS and hasattr(value, "tolist")):
@@ -106,6 +119,20 @@ def _can_be_checked(kind: Any) -> bool:
         return False
     is_marker = kind.__module__.startswith("pydantic.") and kind.__init__ is object.__init__
     return kind is not object and not is_marker
+
+
+def _are_item_types(kind: Any, arguments: tuple[Any, ...]) -> bool:
+    """Return True if the arguments of a generic type are known to describe its items, one by one.
+
+    Those of a protocol can mean anything. So can an unpacked one, as in `tuple[str, *Rest]`.
+    """
+    if kind is tuple:
+        return not any(map(_is_unpacked, arguments))
+    return kind.__module__ in {"builtins", "collections", "collections.abc"}
+
+
+def _is_unpacked(argument: Any) -> bool:
+    return getattr(argument, "__unpacked__", False) or getattr(get_origin(argument), "_name", None) == "Unpack"
 
 
 def _as_literal(value: Any, choices: tuple[Any, ...]) -> Any:
@@ -152,17 +179,17 @@ def _are_same(items: Any, others: Any) -> bool:
 
 
 def _as_scalar(value: Any, kind: type[Any]) -> Any:
-    if isinstance(value, kind) or (kind is float and type(value) is int):  # as for type checkers, an int is a float
+    if isinstance(value, kind) or type(value) in _PROMOTED.get(kind, ()):
         return value
     plain = str(value) if isinstance(value, uuid.UUID) else value
     if issubclass(kind, Enum):
         return kind(plain)
-    if issubclass(kind, Decimal) and type(plain) in (int, float, str):
+    if issubclass(kind, Decimal) and type(plain) in _SCALARS:
         return kind(str(plain))  # 19.99, not the binary fraction of the float
     if issubclass(kind, int) and type(plain) is float and plain.is_integer():
         if abs(plain) > _LARGEST_EXACT_FLOAT:  # the server has rounded it
             raise ValueError
         plain = int(plain)
-    if type(plain) in (str, int, float) and issubclass(kind, type(plain)) and kind is not bool:
+    if type(plain) in _SCALARS and issubclass(kind, type(plain)) and kind is not bool:
         return kind(plain)
     raise ValueError

@@ -43,6 +43,20 @@ class HasUpper(Protocol):
     def upper(self) -> str: ...
 
 
+T = TypeVar("T")
+U = TypeVar("U")
+
+
+@typing.runtime_checkable
+class Nested(Protocol[T]):
+    """Like the protocols in numpy's `ArrayLike`, its argument is not the type of its items."""
+
+    def __len__(self) -> int: ...
+
+
+Maybe = typing_extensions.TypeAliasType("Maybe", T | None, type_params=(T,))
+Same = typing_extensions.TypeAliasType("Same", T, type_params=(T,))
+Swapped = typing_extensions.TypeAliasType("Swapped", tuple[U, T], type_params=(T, U))
 Title = NewType("Title", str)
 MaybeStatus = typing_extensions.TypeAliasType("MaybeStatus", Status | None)
 
@@ -93,6 +107,9 @@ def value_of(articles, define, name, annotation):
         ("tags", Sequence[Status] | None, [Status.OPEN, Status.CLOSED]),
         ("tags", Iterable[Status], [Status.OPEN, Status.CLOSED]),
         ("tags", tuple[str, Status], ("open", Status.CLOSED)),
+        ("score", Maybe[Decimal], Decimal("416.0")),
+        ("title", Same[Maybe[Status]], Status.OPEN),
+        ("tags", Swapped[Status, str], ("open", Status.CLOSED)),
         ("body", MaybeStatus, None),
         ("body", Literal["open", None], None),
     ],
@@ -120,6 +137,10 @@ def test_a_value_is_converted_to_its_annotation(articles, define, name, annotati
         ("published_at", datetime.date | datetime.datetime, LATE_EVENING),
         ("tags", list, ["open", "closed"]),
         ("tags", Any, ["open", "closed"]),
+        ("tags", Nested[int], ["open", "closed"]),
+        ("tags", tuple[str, str, *tuple[str, ...]], ("open", "closed")),
+        ("title", Maybe, "open"),
+        ("score", complex, 416.0),
         ("tags", tuple[Title, ...], ("open", "closed")),
         ("id", NewType("ArticleId", uuid.UUID), uuid.UUID(UUID)),
     ],
@@ -254,7 +275,7 @@ def test_post_init_sees_converted_values_and_may_reject_them(articles):
 
 
 @pytest.mark.parametrize("define", [dataclasses.dataclass(frozen=True), attrs.frozen], ids=["dataclass", "attrs"])
-def test_a_field_that_post_init_assigns_gets_the_stored_value_in_one_call(articles, define):
+def test_a_field_that_post_init_assigns_gets_the_stored_value(articles, define):
     calls = []
 
     @define
@@ -273,7 +294,7 @@ def test_a_field_that_post_init_assigns_gets_the_stored_value_in_one_call(articl
                 object.__setattr__(self, "published_at", self.published_at.astimezone(datetime.UTC).date())
 
     assert articles.into(Hit).do()[0].published_at == datetime.date(2024, 1, 2)
-    assert calls == [Status.OPEN]
+    assert calls == ["open", Status.OPEN]  # the first call shows which fields the class replaces
 
 
 def test_post_init_may_adjust_a_converted_value(articles):
