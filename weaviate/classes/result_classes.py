@@ -129,11 +129,6 @@ class ResultReader:
 class _FieldReader:
     """Selects and reads one field of a result class. `parents` are the enclosing result classes, innermost last."""
 
-    # Older pickles lack these attributes.
-    class_has_code = True
-    _offers_typed_objects = False
-    _problem: str | None = None
-
     def __init__(
         self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...], has_code: bool
     ) -> None:
@@ -146,29 +141,23 @@ class _FieldReader:
         self._may_be_empty = choice is None and self._is_required and self._container is not None
         self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
         self._checks_type = not hasattr(parents[-1], "__pydantic_validator__")
+        self.key, self.attribute, self.is_choice = target.key, target.name, target.is_choice
+        self._problem: str | None = None
         self.class_has_code = has_code
         self._offers_typed_objects = has_code and self._has_inner_classes and target.has_plain_items
         try:
-            self._readers = self._inner_readers(parents)
+            self._readers: Mapping[Any, ResultReader] = self._inner_readers(parents)
         except QueryTypeError as error:
             if not self._offers_typed_objects:
                 raise
             self._readers, self._problem = {}, str(error)  # no error if the class fills the field itself
 
-    @cached_property
-    def key(self) -> str:
-        """The field's keyword in the constructor."""
-        return self._field.key
-
-    @cached_property
-    def attribute(self) -> str:
-        """The field's name on an object."""
-        return self._field.name
-
-    @cached_property
-    def is_choice(self) -> bool:
-        """True for an enum or a `Literal`."""
-        return self._field.is_choice
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Restore a pickled reader, and add the attributes that older pickles lack."""
+        target: Field = state["_field"]
+        self.key, self.attribute, self.is_choice = target.key, target.name, target.is_choice
+        self.class_has_code, self._offers_typed_objects, self._problem = True, False, None
+        vars(self).update(state)
 
     @cached_property
     def _options(self) -> list[Any]:
@@ -181,6 +170,10 @@ class _FieldReader:
     @cached_property
     def _inner_classes(self) -> list[Any]:
         return [kind for kind in self._types if is_result_class(kind)]
+
+    @cached_property
+    def _takes_typed_dict(self) -> bool:
+        return any(hasattr(option, "__required_keys__") for option in self._options)
 
     @property
     def _has_inner_classes(self) -> bool:
@@ -201,6 +194,8 @@ class _FieldReader:
     def fill(self, row: Row, record: Record, owner: Record, plans: Plans) -> None:
         """Add the value of the field to `row`, unless its default applies."""
         found = self._stored(self._source, record)
+        if self._offers_typed_objects and self._leads_nowhere(found):
+            found = None
         value = self._shaped(found, owner, plans, {} if self._offers_typed_objects else self._readers)
         if value is None and self._may_be_empty:  # servers don't distinguish empty and missing lists
             value = self._container()
@@ -213,6 +208,8 @@ class _FieldReader:
                 row.stored[self.key] = None
             return
         row.stored[self.key] = value
+        if type(value) in self._options and not self._offers_typed_objects:
+            return
         try:
             result = self.converted(
                 self._nested(found, owner, plans) if self._offers_typed_objects and found else value
@@ -225,7 +222,7 @@ class _FieldReader:
 
     def converted(self, value: Any) -> Any:
         """Return a value with the type of the field's annotation. Raises `TypeError` if that is impossible."""
-        if not self._checks_type:
+        if not self._checks_type or (self._takes_typed_dict and is_object(value)):
             return value
         if self._inner_classes and isinstance(value, (GeoCoordinates, PhoneNumber)):
             value = self._own_class(value)
@@ -233,6 +230,12 @@ class _FieldReader:
             return converted(value, self._options)
         except MismatchError as error:
             raise TypeError(f"{self._name} is {error}: change its annotation") from None
+
+    def _leads_nowhere(self, found: Any) -> bool:
+        """Return True if the field takes one object, and a reference has none of the classes that it asks for."""
+        if self._container is not None or not self._readers or not is_list(found):
+            return False
+        return all(item.__class__ not in self._readers for item in found)
 
     def _nested(self, found: Any, owner: Record, plans: Plans) -> Any:
         if self._problem is not None:

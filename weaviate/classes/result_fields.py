@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import inspect
-from collections.abc import Collection, Iterable, MutableSequence, Sequence
+from collections.abc import Collection, Iterable, Mapping, MutableSequence, Sequence
 from enum import EnumType
 from types import FunctionType, MemberDescriptorType, NoneType
 from typing import Annotated, Any, Literal, NamedTuple, get_args, get_origin, get_type_hints
@@ -118,7 +118,7 @@ def has_own_code(kind: Any) -> bool:
         return True
     # The class that NamedTuple generates can't have a constructor of its own, but its subclasses can.
     bases = [base for base in kind.__mro__ if base not in (object, dict, tuple)]
-    members = [vars(base) for base in bases if "_field_defaults" not in vars(base)]
+    members: list[Mapping[str, Any]] = [vars(base) for base in bases if "_field_defaults" not in vars(base)]
     if any(name in each and not _is_generated(each[name]) for each in members for name in _HOOKS):
         return True
     defaults = [each.get(item.name) for item in fields_of(kind) for each in members]

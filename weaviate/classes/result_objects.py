@@ -28,20 +28,12 @@ _MISSING = object()
 class ResultField(Protocol):
     """A field of a result class."""
 
-    @property
-    def key(self) -> str:
-        """The field's keyword in the constructor."""
-        ...
-
-    @property
-    def attribute(self) -> str:
-        """The field's name on an object."""
-        ...
-
-    @property
-    def is_choice(self) -> bool:
-        """True for an enum or a `Literal`."""
-        ...
+    key: str
+    """The field's keyword in the constructor."""
+    attribute: str
+    """The field's name on an object."""
+    is_choice: bool
+    """True for an enum or a `Literal`."""
 
     def converted(self, value: Any) -> Any:
         """Return a value with the type of the field's annotation. Raises `TypeError` if that is impossible."""
@@ -109,20 +101,20 @@ def _kind_of(row: Row) -> Hashable:
     parts: list[Hashable] = [row.fields, *row.converted]
     for field in row.fields:
         value: Any = row.stored.get(field.key)
-        if type(value) in _SEQUENCES and field.key in row.converted:
-            parts.append(frozenset(_trait(item, field) for item in value))
-        else:
-            parts.append(_trait(value, field))
+        kind: type = value.__class__
+        parts.append(kind)
+        if kind in _SEQUENCES:
+            is_choice = field.is_choice and field.key in row.converted
+            parts.append(frozenset(value) if is_choice and _are_scalars(value) else not value)
+        elif kind is str or kind is bool:
+            parts.append(value if field.is_choice else not value)
+        elif kind is int or kind is float:
+            parts.append(value if field.is_choice else (value > 0) - (value < 0))
     return tuple(parts)
 
 
-def _trait(value: Any, field: ResultField) -> Hashable:
-    kind: type = value.__class__
-    if kind is str or kind is bool:
-        return kind, value if field.is_choice else not value
-    if kind is int or kind is float:
-        return kind, value if field.is_choice else (value > 0) - (value < 0)
-    return kind, kind in _SEQUENCES and not value
+def _are_scalars(items: Iterable[object]) -> bool:
+    return all(isinstance(item, (str, int, float)) for item in items)
 
 
 class _Trial:

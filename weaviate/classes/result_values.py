@@ -90,7 +90,9 @@ def _as_type(value: Any, option: Any) -> Any:
     """Return a value as one type. Raises `ValueError` or `ArithmeticError` if that is impossible."""
     if type(value) in _SCALARS and (option is Decimal or isinstance(option, EnumType)):  # saves time
         return _as_scalar(value, option)
-    kind, arguments = get_origin(option) or option, get_args(option)
+    kind, arguments = (option, ()) if isinstance(option, type) else (get_origin(option) or option, get_args(option))
+    if kind is datetime.date and isinstance(value, datetime.datetime):  # which is a subclass of date
+        return value.date()
     if hasattr(kind, "__required_keys__"):  # a TypedDict, for which a reader has filled a dict
         return _as_scalar(value, dict)
     if kind is Literal:
@@ -103,8 +105,6 @@ def _as_type(value: Any, option: Any) -> Any:
         return _as_mapping(value, kind, arguments)
     if type(value) in _COLLECTIONS or (kind in _COLLECTIONS and hasattr(value, "tolist")):
         return _as_collection(value, kind, arguments)
-    if kind is datetime.date and isinstance(value, datetime.datetime):  # which is a subclass of date
-        return value.date()
     return _as_scalar(value, kind)
 
 

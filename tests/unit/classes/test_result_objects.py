@@ -417,6 +417,13 @@ def test_a_class_may_fill_an_abstract_collection_or_coordinates_itself(client):
     assert client.query.get(Author).into(places).do()[0].lives_at == Place(4.25)
 
 
+@pytest.mark.parametrize("authors", [None, []])
+def test_a_missing_reference_is_none_for_a_class_with_code(read, authors):
+    kind = by_init({"has_authors": TypedDict("Name", {"name": str}) | None}, "has_authors", lambda author: author)
+
+    assert read(kind, {"hasAuthors": authors})[0].has_authors is None
+
+
 def test_a_key_without_a_property_is_an_error_if_the_class_does_not_fill_it(client):
     articles = client.query.get(Article)
 
