@@ -50,3 +50,18 @@ def test_the_server_deletes_what_the_plan_announces(client, start, seconds, expi
         client.schema.apply({"class": name, "objectTtlConfig": ttl})
 
     assert count_once_below(client, name, 11 - expiring) == 11 - expiring
+
+
+@pytest.mark.parametrize(("start", "years"), [("_creationTimeUnix", 50), ("at", 1000)])
+def test_the_server_deletes_new_objects_if_their_time_to_live_is_very_long(client, start, years):
+    """If this fails because a new version is right, set `fixed` of `LONG_TIME_TO_LIVE`."""
+    name = f"Order{uuid4().hex}"
+    ttl = {"enabled": True, "deleteOn": start, "defaultTtl": years * 365 * DAY}
+    with pytest.warns(UserWarning, match="can delete all objects"):
+        client.schema.create_class(
+            {"class": name, "properties": [{"name": "at", "dataType": ["date"]}], "objectTtlConfig": ttl}
+        )
+
+    client.data_object.create({"at": datetime.now(UTC)}, name)
+
+    assert count_once_below(client, name, 0) == 0

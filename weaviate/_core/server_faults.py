@@ -169,6 +169,13 @@ GEO_AFTER_DELETES = Fault(
 FAR_DATE = Fault(
     "finds other objects: dates before 1678 or after 2261 overflow in filters and sorts on '{}'. Use dates in between."
 )
+LONG_TIME_TO_LIVE = Fault(
+    "can delete all objects of {} at once, because it miscalculates a time to live of {}. defaultTtl is in seconds. To "
+    "keep objects, turn the time to live off",
+    first=((1, 35, 0),),
+)
+"""https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/object_ttl/object_ttl.go#L332"""
+
 TRIGRAM_PATTERN = Fault(
     "fails or finds nothing: it splits the pattern of Like for the trigrams of '{}' into bytes, not into letters."
     " Use Equal for text that is not ASCII."

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate_rest import settings
 
-from weaviate._core.time_to_live import check_duration
+from weaviate._core.server_faults import LONG_TIME_TO_LIVE
+from weaviate._core.time_to_live import TimeToLive, check_duration, duration_text
 from weaviate._core.unknown_keys import unknown_keys, with_known_case
 from weaviate.warnings import Warnings
 
@@ -23,11 +24,12 @@ if TYPE_CHECKING:
 class DefinitionChecks:
     """The checks of one client. They know the built-in keys, and those of the client's generated REST package.
 
-    `kind` names a section of a definition, such as "Class". `warns=False` turns off the warnings, but not the errors.
+    `kind` names a section of a definition, such as "Class". `warns=False` turns off the warnings about keys.
     """
 
     def __init__(self, connection: BaseConnection, *, warns: bool = True) -> None:
         self._keys = _known_keys(connection.apis.rest_package)
+        self._release = connection.apis.release
         self._warns = warns
 
     def check_ttl(self, name: str, given: Mapping[str, Any], stored: Mapping[str, Any] | None = None) -> None:
@@ -36,6 +38,11 @@ class DefinitionChecks:
         If `given` is merged into a class, pass that class as `stored`.
         """
         check_duration(name, given, stored or {}, self._keys["ObjectTtlConfig"])
+
+    def warn_of_long_ttl(self, definition: Mapping[str, Any]) -> None:
+        """Warn if a class is about to get a time to live that is so long that the server may delete every object."""
+        if (ttl := TimeToLive.of(definition)) and ttl.is_too_long and LONG_TIME_TO_LIVE.is_in(self._release):
+            LONG_TIME_TO_LIVE.warn(definition["class"], duration_text(ttl.seconds))
 
     def respelled(self, definition: Mapping[str, Any], kind: str = "Class") -> JsonObject:
         """Return a definition as servers read it: they match most keys in any case."""

@@ -152,6 +152,8 @@ class AsyncSchema:
         ):
             changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
+        if "objectTtlConfig" in changes:
+            checks.warn_of_long_ttl(definition)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
         await self._connection.run(update_class(name, stored, definition))
@@ -303,6 +305,7 @@ class AsyncSchema:
         checks = DefinitionChecks(self._connection, warns=self._check_keys)
         checks.check_ttl(checked["class"], checked)
         checks.warn(checks.respelled(checked), "Class", checked["class"])
+        checks.warn_of_long_ttl(checked)
         return checked
 
     async def _wanted(
@@ -319,6 +322,7 @@ class AsyncSchema:
             if item.get("objectTtlConfig"):
                 item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
             checks.warn(item, "Class", item["class"])
+            checks.warn_of_long_ttl(item)
         return wanted_classes(classes, rename, drop, alias=alias)
 
     async def _create(self, classes: list[JsonObject]) -> None:

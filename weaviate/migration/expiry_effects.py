@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
@@ -28,9 +27,6 @@ if TYPE_CHECKING:
 
 _LONGEST = timedelta(days=200 * 365)
 """The longest duration for which objects are counted. Servers compare dates wrongly before 1678 and after 2261."""
-
-_FIRST_RIGHT_TIMESTAMP = 10**9
-"""September 2001, in seconds. Servers compare timestamps as text, so an earlier one is later than today's to them."""
 
 
 @dataclass
@@ -67,7 +63,7 @@ def with_expiry(
         return replace(plan, effects=(*plan.effects, text))
     sources = _sources(new, stored, wanted)
     old = TimeToLive.of(stored)
-    if old and sources == [old.start] and not _expires_earlier(new, old):
+    if old and sources == [old.start] and new.seconds >= old.seconds and (new == old or not new.is_too_long):
         return plan
     count = _Count()
     if plan.order and new.is_by_timestamp:
@@ -78,12 +74,6 @@ def with_expiry(
     return replace(
         plan, effects=(*plan.effects, text), expiring_objects=None if count.gaps else count.objects, expiry=text
     )
-
-
-def _expires_earlier(new: TimeToLive, old: TimeToLive) -> bool:
-    """Return True if the duration `new` is shorter than `old`, or so long that the server may delete every object."""
-    longest = time.time() - _FIRST_RIGHT_TIMESTAMP if new.is_by_timestamp else _LONGEST.total_seconds()
-    return new.seconds < old.seconds or new.seconds > max(old.seconds, longest)
 
 
 def _sources(ttl: TimeToLive, stored: JsonObject, wanted: WantedClass) -> list[str]:

@@ -188,6 +188,8 @@ class Schema:
         ):
             changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
+        if "objectTtlConfig" in changes:
+            checks.warn_of_long_ttl(definition)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
         self._connection.run(update_class(name, stored, definition))
@@ -349,6 +351,7 @@ class Schema:
         checks = DefinitionChecks(self._connection, warns=self._check_keys)
         checks.check_ttl(checked["class"], checked)
         checks.warn(checks.respelled(checked), "Class", checked["class"])
+        checks.warn_of_long_ttl(checked)
         return checked
 
     def _wanted(
@@ -365,6 +368,7 @@ class Schema:
             if item.get("objectTtlConfig"):
                 item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
             checks.warn(item, "Class", item["class"])
+            checks.warn_of_long_ttl(item)
         return wanted_classes(classes, rename, drop, alias=alias)
 
     def _create(self, classes: list[JsonObject]) -> None:

@@ -121,6 +121,7 @@ def test_all_active_tenants_are_counted_and_the_others_stay_inactive():
         (ttl(10**15), "the duration is too long"),
     ],
 )
+@pytest.mark.filterwarnings("ignore:Weaviate can delete all objects")  # the longest duration has its own test
 def test_what_can_not_be_counted_is_unknown(change, reason):
     shop = Shop()
     shop.refusal = answer(403, {"error": [{"message": "forbidden"}]})

@@ -184,6 +184,7 @@ class ImportPlanner:
         for item in classes:
             checks.check_ttl(item["class"], item)
             checks.warn(checks.respelled(item), "Class", item["class"], only_mistaken=True)
+            checks.warn_of_long_ttl(item)
 
     def _read_first_rows(self, key: str, wanted: set[str]) -> None:
         """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""
