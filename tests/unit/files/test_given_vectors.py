@@ -143,6 +143,8 @@ def test_other_values_are_rejected(books, vector, message):
     [
         {"vectors": VECTORS},
         {"vectors": len},
+        {"vectors": True},
+        {"title_embeddings": "title"},
         {"embeddings": iter(VECTORS)},
         {"vecor": "title"},
         {"embedding_column": "title"},
@@ -157,7 +159,9 @@ def test_vectors_under_another_keyword_are_not_lost(books, option):
     assert not books.client.schema.exists("Book")
 
 
-@pytest.mark.parametrize("option", [{"vectors": True}, {"vectorizer": "none"}, {"embedding_model": "small"}])
+@pytest.mark.parametrize(
+    "option", [{"normalize_embeddings": True}, {"vectorizer": "none"}, {"embedding_model": "small"}]
+)
 def test_unknown_options_without_vectors_still_only_warn(books, option):
     with pytest.warns(UserWarning, match="does not exist and is ignored"):
         assert books.load(ROWS, **option).stored == 3

@@ -120,8 +120,8 @@ def test_skipping_with_asyncio():
 
 
 def test_a_misspelled_option_is_named(books):
-    with pytest.warns(UserWarning, match="'uuids' does not exist and is ignored, did you mean 'uuid'") as warned:
-        books.load([{"isbn": "a"}], uuids="isbn")
+    with pytest.warns(UserWarning, match="'progres' does not exist and is ignored, did you mean 'progress'") as warned:
+        books.load([{"isbn": "a"}], progres=False)
 
     assert warned[0].filename.endswith("conftest.py")
     with pytest.raises(ValueError, match='"replace" or "skip", \'ignore\' was given'):

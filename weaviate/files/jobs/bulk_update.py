@@ -16,7 +16,6 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, count_text, type_name
-from weaviate._core.hints import did_you_mean
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate._core.uuids import random_uuid
 from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
@@ -35,9 +34,9 @@ from weaviate.files.jobs.row_import import RowImport
 from weaviate.files.jobs.update_changes import Changes
 from weaviate.files.jobs.uuid_look_up import UuidLookUp
 from weaviate.files.plan.row_reader import ReadPart
-from weaviate.files.sources import FileOptions
 from weaviate.files.sources.base_source import ROW_ERRORS, size_of
 from weaviate.files.sources.import_request import ImportRequest, uuid_source
+from weaviate.files.sources.unknown_keywords import check_update_keywords
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node
 from weaviate.types import is_mapping, printable
@@ -51,7 +50,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import AsyncConnection, BaseConnection, Connection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.files.jobs.update_changes import Change
-    from weaviate.files.sources import UuidSource, VectorSource
+    from weaviate.files.sources import FileOptions, UuidSource, VectorSource
     from weaviate.types import ClassName, JsonObject
 
 _TURN = 50
@@ -94,9 +93,7 @@ class UpdateArguments:
             check_type(getattr(self, name), bool, name)
         check_minimum(self.parallel, "parallel", 1)
         check_type(self.tenant, str | None, "tenant")
-        known = [*FileOptions.__annotations__, *(each.name for each in fields(self))]
-        for name in self.options.keys() - FileOptions.__annotations__.keys():  # such as a misspelled dry_run
-            raise TypeError(f"update_objects has no argument {name!r}{did_you_mean(name, known)}")
+        check_update_keywords(self.options, [each.name for each in fields(self)])
         kind = type_name(self.changes)
         is_one = is_mapping(self.changes) or typed_object(self.changes) is not None
         if self.where is not None:  # if a misspelled key were ignored, the filter would match more objects

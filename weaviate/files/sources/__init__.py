@@ -1,6 +1,7 @@
 """Reads the rows of an import from a file, a table or Python objects.
 
 * `base_source` has `Source`, the base class. `import_request` and `given_vectors` hold the arguments of an import.
+  `unknown_keywords` rejects or ignores the keywords that an import does not have.
 * `file_sources` opens a file. It uses `input_bytes`, `header_detection`, `exported_schema`, and the reader of the
   format: `delimited_text`, `json_records` or `excel_sheets`.
 * `table_sources` reads dataframes, Arrow tables and Parquet files. `object_source` reads dicts and models.

@@ -8,26 +8,24 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import ABOUT
-from weaviate._core.hints import did_you_mean
 from weaviate.batch.results import SkippedRow
 from weaviate.files.import_report import FileError, Note, RecordError
-from weaviate.files.sources import FileOptions
 from weaviate.files.sources.base_source import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.sources.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.sources.excel_sheets import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.sources.exported_schema import read_classes, schema_path
-from weaviate.files.sources.given_vectors import refuse_misnamed_vectors
 from weaviate.files.sources.header_detection import check_chosen_columns, has_columns
 from weaviate.files.sources.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.sources.json_records import check_single_object, json_records
 from weaviate.files.sources.table_sources import ParquetSource
+from weaviate.files.sources.unknown_keywords import check_import_keywords
 from weaviate.files.values.column_names import name_key
 from weaviate.types import is_mapping, is_object
-from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
+    from weaviate.files.sources import FileOptions
     from weaviate.files.sources.base_source import Columns
     from weaviate.files.sources.delimited_text import Layout
     from weaviate.files.sources.header_detection import Header
@@ -43,7 +41,6 @@ _ENDINGS = {
     ".parquet": "parquet",
     ".txt": "text",
 }
-_ARGUMENTS = ("uuid", "vector", "tenant", "if_exists", "progress", "total", "objects_per_minute")
 _READABLE = ".csv, .tsv, .txt, .json, .jsonl, .xlsx or .parquet, and texts also in .gz"
 
 
@@ -65,12 +62,8 @@ def file_kind(path: str) -> str:
 
 
 def check_options(options: FileOptions) -> None:
-    """Raise `FileError` or `TypeError` if an option has an invalid value, and warn about unknown options."""
-    known = [*FileOptions.__annotations__, *_ARGUMENTS]
-    for name, value in options.items():
-        if name not in known:
-            refuse_misnamed_vectors(name, value)
-            warn_caller(f"The option {name!r} does not exist and is ignored{did_you_mean(name, known)}", UserWarning)
+    """Raise `FileError` or `TypeError` if an option has an invalid value, and report unknown options."""
+    check_import_keywords(options)
     if (decimal := options.get("decimal")) not in {None, ".", ","}:
         raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
     if (order := options.get("date_order")) not in {None, "dmy", "mdy"}:

@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR, type_name
 from weaviate._core.definitions import UNNAMED, vectors_by_name
-from weaviate._core.hints import describe_vectors, did_you_mean
+from weaviate._core.hints import describe_vectors
 from weaviate._core.uuids import is_blank
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
-
-_LIKE_VECTOR = re.compile(
-    r"(\w+_)?(vectors?|vecs?|embeddings?|embs?|embed)(_(columns?|col|key|field|function|func|fn))?"
-)
 
 
 class GivenVectors:
@@ -160,27 +155,10 @@ def _has_items(value: Any) -> bool:
     return hasattr(value, "__len__") and not isinstance(value, (str, bytes))
 
 
-def refuse_misnamed_vectors(keyword: str, value: Any) -> None:
-    """Raise `TypeError` if an unknown keyword of an import holds vectors, which would otherwise be lost."""
-    is_like_vector = bool(_LIKE_VECTOR.fullmatch(keyword.lower()) or did_you_mean(keyword[:20], ["vector"]))
-    is_like_vector &= not keyword.startswith(("vectoriz", "vector_index", "vector_config", "vectorIndex"))
-    # The column `vector` is used without any argument.
-    names_source = callable(value) or is_mapping(value) or (isinstance(value, str) and value != "vector")
-    if _is_matrix(value) or (is_like_vector and (names_source or _has_values(value))):
-        raise TypeError(
-            f"import_objects has no argument {keyword!r}: pass the vectors as vector=embeddings, "
-            'or named vectors as vector={"name": embeddings}'
-        )
-
-
-def _has_values(value: Any) -> bool:
-    """Return True for an iterator, and for a sequence or an array that is not empty."""
-    return (_has_items(value) and len(value) > 0) or isinstance(value, Iterator)
-
-
-def _is_matrix(value: Any) -> bool:
+def is_matrix(value: Any) -> bool:
+    """Return True for a list of vectors, an array with several axes, or a dict that has one of those."""
     if isinstance(value, Mapping):
-        return any(map(_is_matrix, cast("JsonObject", value).values()))
+        return any(map(is_matrix, cast("JsonObject", value).values()))
     if is_list_or_tuple(value) and value and _has_items(value[0]) and not is_mapping(value[0]):
         return isinstance(next(iter(value[0]), None), Number)
     return len(getattr(value, "shape", ())) > 1

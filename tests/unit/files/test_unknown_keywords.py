@@ -1,0 +1,80 @@
+"""An import does not write if an unknown keyword seems to say what is written or where."""
+
+import asyncio
+
+import pytest
+
+import weaviate
+
+ROWS = [{"key": "c1", "title": "first"}]
+MEANT = {
+    "tenant": "tenant_name tenantName Tenant TENANT tenants tennant tenatn tenantname for_tenant tenant_id namespace",
+    "if_exists": "if_exist ifExists ifexists if_exsits if_existing on_conflict skip_existing overwrite upsert mode",
+    "uuid": "uuids UUIDs uiud uuid_column uuid_key uuid_fn object_uuid id ids ID id_column idField key primary_key",
+    "columns": "column colums Columns column_names exclude_columns usecols use_cols fields properties",
+    "rename": "renames renamed renmae rename_columns column_mapping",
+    "null": "nulls nul NULL null_values nullValue na_values",
+}
+
+
+@pytest.mark.parametrize(("meant", "keyword"), [(meant, each) for meant in MEANT for each in MEANT[meant].split()])
+def test_a_keyword_that_resembles_a_deciding_one_is_an_error_that_names_it(books, meant, keyword):
+    with pytest.raises(TypeError, match=f"import_objects has no argument '{keyword}', did you mean '{meant}'"):
+        books.load(ROWS, tenant="a", detect_types=True, **{keyword: "key"})
+
+    assert books.client.schema.get()["classes"] == []
+
+
+@pytest.mark.parametrize(
+    ("option", "advice"),
+    [
+        ({"vector_col": "title"}, "pass the vectors as vector="),
+        ({"dry_run": True}, "import --dry-run"),
+        ({"dryRun": True}, "import --dry-run"),
+        ({"nrows": 10}, "pass only the rows"),
+        ({"ttl": 60}, "objectTtlConfig"),
+    ],
+)
+def test_an_instruction_that_an_import_can_not_follow_is_an_error_with_advice(books, option, advice):
+    with pytest.raises(TypeError, match=advice):
+        books.load(ROWS, **option)
+
+    assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize(
+    "keyword",
+    [
+        *("batch_size", "num_workers", "verbose", "timeout", "retries", "consistency_level", "show_progress"),
+        *("name", "full", "filename", "resume", "version", "request_id", "api_key", "model", "vector_index_type"),
+        *("seperator", "skip_line", "row_key", "sheet_name", "_"),
+    ],
+)
+def test_other_unknown_keywords_only_warn(books, keyword):
+    with pytest.warns(UserWarning, match=f"'{keyword}' does not exist and is ignored"):
+        assert books.load(ROWS, **{keyword: "a"}).stored == 1
+
+
+def test_the_error_comes_before_the_warning_about_another_keyword(books):
+    with pytest.raises(TypeError, match="tenant_name"):
+        books.load(ROWS, verbose=True, tenant_name="b")
+
+
+def test_asyncio_overwrites_nothing():
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.batch.import_objects(ROWS, "Book", uuid="key")
+            with pytest.raises(TypeError, match="did you mean 'if_exists'"):
+                await client.batch.import_objects([{"key": "c1"}], "Book", uuid="key", if_exist="skip")
+            return [item["properties"] async for item in client.data_object.iterate("Book")]
+
+    assert asyncio.run(run()) == ROWS
+
+
+@pytest.mark.parametrize(
+    ("keyword", "meant"),
+    [("id_column", "uuid"), ("na_values", "null"), ("preview", "dry_run"), ("paralel", "parallel")],
+)
+def test_an_update_names_the_right_keyword_too(books, keyword, meant):
+    with pytest.raises(TypeError, match=f"update_objects has no argument '{keyword}', did you mean '{meant}'"):
+        books.client.batch.update_objects("Book", ROWS, **{keyword: "key"})
