@@ -122,6 +122,89 @@ def test_the_length_of_a_generator_is_checked_when_it_shows(books, count, rows):
     assert all(vectors(books))
 
 
+def test_the_error_of_an_import_that_has_begun_says_what_was_stored(books):
+    rows = [{"key": f"k{number}", "title": "a"} for number in range(3000)]
+
+    with pytest.raises(ValueError, match="number of vectors is 2,999") as in_import:
+        books.load(iter(rows), uuid="key", vector=np.ones((2999, 2)))
+    stored = len(books.objects())
+    with pytest.raises(ValueError, match="number of vectors is 2,") as in_update:
+        books.client.batch.update_objects("Book", iter(rows[:3]), uuid="key", vector=VECTORS[:2])
+
+    assert in_import.value.result.stored == stored > 0
+    assert in_update.value.result.updated == sum(vector in VECTORS for vector in vectors(books)) == 2
+
+
+FRAME = pd.DataFrame(ROWS)
+SERIES = pd.Series(VECTORS)
+SHUFFLED = FRAME.iloc[[2, 0, 1]]
+
+
+@pytest.mark.parametrize(
+    ("frame", "vector"),
+    [
+        (SHUFFLED, SERIES),
+        (SHUFFLED, pd.DataFrame(VECTORS)),
+        (SHUFFLED, {"body": SERIES}),
+        (FRAME, SERIES.iloc[::-1]),
+        (FRAME.set_index("title"), SERIES.set_axis(list("cab"))),
+        (FRAME, SERIES.set_axis(pd.Index(list("cab"), name="title"))),
+        (FRAME.set_axis([1, 3, 5]), SERIES.set_axis([1, 3, 4])),
+    ],
+    ids=["shuffled rows", "dataframe", "named", "reversed vectors", "keys", "keys in a column", "another filter"],
+)
+def test_vectors_with_another_index_warn_before_any_write(books, frame, vector):
+    with pytest.raises(UserWarning, match="has another index than the rows"):
+        books.load(frame, vector=vector)
+    with pytest.raises(UserWarning, match="has another index than the rows"):
+        books.client.batch.update_objects("Book", frame, vector=vector, upsert=True)
+
+    assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize("given", [SERIES, pd.DataFrame(VECTORS)], ids=["series", "dataframe"])
+def test_both_ways_out_of_the_warning_about_the_index_work(books, given):
+    by_position = [VECTORS[1], VECTORS[2], VECTORS[0]]
+
+    with pytest.warns(UserWarning, match=r"pass vectors\.loc\[frame\.index\].* pass vectors\.to_numpy\(\)"):
+        books.load(SHUFFLED, vector=given)
+    assert vectors(books) == by_position
+
+    books.load(SHUFFLED, vector=given.loc[SHUFFLED.index])
+    assert vectors(books) == VECTORS
+
+    books.load(SHUFFLED, vector=given.to_numpy())
+    assert vectors(books) == by_position
+
+
+def test_the_warning_about_the_index_points_to_the_call_with_asyncio():
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.batch.import_objects(SHUFFLED, "Book", vector=SERIES)
+
+    with pytest.warns(UserWarning, match="another index") as warned:
+        asyncio.run(run())
+
+    assert [each.filename for each in warned] == [__file__]
+
+
+@pytest.mark.parametrize(
+    ("frame", "series"),
+    [
+        (SHUFFLED, SERIES.iloc[[2, 0, 1]]),
+        (FRAME.set_axis(pd.Index([0, 1, 2], dtype="Int64")), SERIES),
+        (FRAME.set_axis([0, 4, 7]), SERIES),
+        (FRAME.set_axis([0, 1, 0]), SERIES),
+        (FRAME.set_index("title"), SERIES),
+        (FRAME, SERIES.set_axis([0, 4, 7])),
+        (FRAME, SERIES.set_axis(FRAME["title"])),
+    ],
+    ids=["same index", "same labels", "filtered", "concatenated", "keys", "filtered and reset", "keys in a column"],
+)
+def test_vectors_that_are_evidently_in_the_order_of_the_rows_do_not_warn(books, frame, series):
+    assert books.load(frame, vector=series).stored == 3
+
+
 @pytest.mark.parametrize(
     ("vector", "message"),
     [

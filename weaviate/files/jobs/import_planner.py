@@ -30,6 +30,7 @@ from weaviate.files.plan.row_uuids import KEY_ADVICE
 from weaviate.files.sources.base_source import ROW_ERRORS, Part, Source
 from weaviate.files.sources.exported_schema import needed_classes, read_classes
 from weaviate.files.sources.file_sources import check_options, open_file
+from weaviate.files.sources.given_vectors import warn_of_other_index
 from weaviate.files.sources.import_request import ImportRequest
 from weaviate.files.sources.object_source import PART_ROWS, ObjectSource
 from weaviate.files.sources.table_sources import TABLE_ROWS, open_table
@@ -70,6 +71,7 @@ class ImportPlanner:
         if isinstance(objects, Mapping):
             raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
         check_options(request.options)
+        warn_of_other_index(request.vector, objects)
         self.objects: Any = objects
         names = row_names(request.given_class, connection)
         self.request = replace(request, row_names=names, is_strict=connection.validation == "schema")

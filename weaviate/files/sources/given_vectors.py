@@ -11,6 +11,7 @@ from weaviate._core.definitions import UNNAMED, vectors_by_name
 from weaviate._core.hints import describe_vectors
 from weaviate._core.uuids import is_blank
 from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
@@ -90,6 +91,55 @@ class GivenVectors:
                 f"the number of vectors is {self.count:,}, and the number of rows is {found}: "
                 "vector must have one vector for each row, in the same order. Use None for a row without a vector"
             )
+
+
+def warn_of_other_index(argument: object, rows: Any) -> None:
+    """Warn if the argument `vector` has a pandas series or dataframe whose index doesn't match that of the rows.
+
+    Vectors count by their position, but users of pandas expect that they are aligned by their index.
+    """
+    if not _has_index(rows):
+        return
+    given: Mapping[str, Any] = argument if is_mapping(argument) else {UNNAMED: argument}
+    for name, vectors in given.items():
+        if _has_index(vectors) and len(vectors) == len(rows) and not _is_in_order(vectors.index, rows):
+            subject = f"vector[{name!r}]" if name else "vector"
+            can_align = vectors.index.is_unique and set(rows.index) <= set(vectors.index)
+            advice = "To pair them by index, pass vectors.loc[frame.index]" if can_align else "Check their order"
+            warn_caller(
+                f"{subject} has another index than the rows, but vectors are paired with rows by position, so objects "
+                f"may get the wrong vectors. {advice}. If the order is right, pass vectors.to_numpy().",
+                UserWarning,
+            )
+
+
+def _has_index(value: object) -> bool:
+    """Return True for a series or a dataframe of pandas."""
+    return hasattr(value, "iloc") and hasattr(value, "index")
+
+
+def _is_in_order(index: Any, rows: Any) -> bool:
+    """Return True if vectors with this pandas index are evidently meant for the rows at the same positions."""
+    if _has_same_labels(index, rows.index):
+        return True
+    if index.name is not None and index.name in list(getattr(rows, "columns", ())):  # indexed by a column of the rows
+        return _has_same_labels(index, rows[[index.name]].set_index(index.name).index)
+    if set(index) == set(rows.index):  # one of the two was sorted or shuffled
+        return False
+    if _counts_from_zero(index):  # a new series for rows that were filtered, concatenated or indexed by a key
+        return True
+    # The rows got a new index after a filter, and the vectors have kept the old one.
+    return _counts_from_zero(rows.index) and index.dtype.kind == "i" and bool(index.is_monotonic_increasing)
+
+
+def _has_same_labels(index: Any, other: Any) -> bool:
+    """Return True if two pandas indexes have the same labels in the same order, whatever their data types are."""
+    return bool(index.equals(other) or index.astype(object).equals(other.astype(object)))
+
+
+def _counts_from_zero(index: Any) -> bool:
+    """Return True if a pandas index has the default labels 0, 1, 2 and so on."""
+    return index.dtype.kind == "i" and not index.hasnans and list(index) == list(range(len(index)))
 
 
 def has_token_vectors(value: Any) -> bool:
