@@ -565,6 +565,30 @@ def test_references_from_a_tenant_to_a_class_without_tenants(client, connect, ba
             strict.query.get(note, f"about {{ ... on {name} {{ n }} }}").with_tenant("anna").do()
 
 
+@pytest.mark.stress
+def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
+    sku = prop("sku", "text") | {"tokenization": "field"}
+    name = make_class(prop("n", "int"), sku, multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    has_fault = faults.BLANK_TEXT.is_in(release_numbers(client.get_meta()["version"]))
+    with pytest.warns(UserWarning, match="blank text") if has_fault else nullcontext():
+        client.batch.import_objects([{"sku": " "}], name, tenant="anna")
+    for first in 0, 300:  # two files, which the server then compacts. It writes no file for a few objects
+        rows = [{"n": n, "sku": f"A-{n}"} for n in range(first, first + 300)]
+        client.batch.import_objects(rows, name, tenant="anna")
+        reload_tenant(client, name, "anna")
+    query = client.query.get(name, ["n"]).with_bm25("A-7").with_tenant("anna")
+
+    def after_compaction():
+        for _ in range(0 if back_end.is_local else 300 if has_fault else 15):
+            if not numbers(query.do()):
+                break
+            time.sleep(1)
+        return numbers(query.do())
+
+    check(faults.BLANK_TEXT, after_compaction, right=[7])
+
+
 def test_the_guide_has_a_row_for_each_fault():
     table = (ROOT / "docs/reference/server-faults.md").read_text("utf-8").split("\n## The faults")[1]
     table = table.partition("\n## ")[0]

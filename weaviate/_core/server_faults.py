@@ -183,6 +183,13 @@ TRIGRAM_PATTERN = Fault(
 
 # Searches
 
+BLANK_TEXT = Fault(
+    "can lose other objects from keyword searches, because of an empty or blank text in {}.{}, which has the"
+    ' tokenization field. Store None instead, and leave blank texts out of lists. Or set "indexSearchable": false'
+    " if you never search this property by keywords.",
+    # The compaction takes an empty first key for the end of a segment: https://github.com/weaviate/weaviate/pull/12163
+    first=((1, 37, 14), (1, 38, 6)),
+)
 BOOST_PROPERTY = Fault(
     "ignores a boost by '{}', because the query does not return that property. Return it too.", first=((1, 38),)
 )

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import STOPWORDS, section
+from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -19,6 +20,8 @@ SEPARATOR, EMPTY_TOKEN = b"\xff", b"\xfe"
 WORD_BYTES = bytes(code if code > 127 or chr(code).isalnum() else SEPARATOR[0] for code in range(256))
 DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
 SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
+_BLANK = re.compile(r"[^\S\x1c-\x1f]*")
+"""A text of which the tokenization `field` leaves nothing. Go trims the same spaces as Python, except for four."""
 
 
 class Words(str):
@@ -90,6 +93,31 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
     settings = section(inverted_index, "stopwords")
     words = STOPWORDS[settings.get("preset") or "en"] | set(settings.get("additions") or ())
     return words - set(settings.get("removals") or ())
+
+
+def field_properties(definition: Mapping[str, Any]) -> list[str]:
+    """Return the properties of a class whose keyword index a blank text damages on a server with `BLANK_TEXT`.
+
+    These are searchable and have the tokenization `field`. Nested properties have no keyword index, and an index from
+    before BlockMax WAND has a format without this bug.
+    """
+    has_new_format = section(definition, "invertedIndexConfig").get("usingBlockMaxWAND")
+    return [
+        item["name"]
+        for item in definition.get("properties") or ()
+        if item.get("tokenization") == "field"
+        and False not in (item.get("indexSearchable"), item.get("indexInverted"))
+        and item.get("searchableBlockmax", has_new_format)
+    ]
+
+
+def has_blank_text(value: Any) -> bool:
+    """Return True for a text that the tokenization `field` turns into an empty token, and for a list with one."""
+    if isinstance(value, str):
+        return not value.strip() and _BLANK.fullmatch(value) is not None
+    if hasattr(value, "tolist"):
+        return has_blank_text(value.tolist())
+    return is_list_or_tuple(value) and any(map(has_blank_text, value))
 
 
 def lower_case(text: str) -> str:

@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import describe_vectors, did_you_mean
+from weaviate._core.tokenization import field_properties
 from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_node
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
@@ -25,6 +26,7 @@ from weaviate.connect.header_functions import SENDER
 from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Hashable, Iterable, Mapping
@@ -416,6 +418,8 @@ class Catalog:
         if len(self._entries) >= _MOST_ENTRIES:
             self._entries.clear()
         self._entries[self._own(key)] = stamp or self.apis.stamp(), value
+        if isinstance(key, str) and is_object(value) and (names := field_properties(value)):  # a class, by its name
+            self.apis.field_properties[key] = names
 
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
         """Return the definition of a class from the cache, or from the server if the cached definition is stale.

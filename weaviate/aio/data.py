@@ -13,6 +13,7 @@ from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import object_origin, objects
+from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.call_options import (
     ExactBatches,
     ExactExportOptions,
@@ -163,6 +164,7 @@ class AsyncDataObject:
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         return await self._connection.run(objects.create_object(body, level, data_object))
 
     @overload
@@ -198,6 +200,7 @@ class AsyncDataObject:
         check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         await self._connection.run(objects.update_object(body, references, level, data_object))
 
     @overload
@@ -233,6 +236,7 @@ class AsyncDataObject:
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         await self._connection.run(objects.replace_object(body, level, data_object))
 
     @overload

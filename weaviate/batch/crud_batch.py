@@ -22,6 +22,7 @@ from weaviate.batch.settings import (
 )
 from weaviate.batch.state import BatchState, default_creation_time
 from weaviate.batch.thread_engine import ThreadEngine
+from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
@@ -193,12 +194,13 @@ class Batch(BatchState[ThreadEngine]):
             if uuid is None:
                 warn_of_copy(data_object, tenant)
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
-        if kind is dict and type(class_name) is str:
-            name = stored_class_name(class_name)
+        name = stored_class_name(class_name) if kind is dict and type(class_name) is str else ""
+        if name and name not in self._connection.apis.field_properties:
             properties = given
         else:
             name, properties = class_and_properties(given, class_name, tenant)
             check_required(properties, data_object, class_name)
+            warn_of_blank_texts(self._connection, name, properties, data_object, class_name)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
         targets = beacon_uuids(payload)
         if blocks.have_overlapped and (uuid is not None or targets):

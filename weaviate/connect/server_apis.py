@@ -57,6 +57,8 @@ class ServerApis:
         self.rest_package = ""  # the name of the user's generated REST package, which may know newer settings
         self.prefers_messages = True
         self.uses_grpc_web = False
+        self.field_properties: dict[str, list[str]] = {}
+        """The searchable `field` properties of the classes in any catalog. Writes to other classes skip the catalog."""
         self._by_credential: dict[object, Any] = {}
         self._clock = clock
         self._lost_messages = 1  # messages in a row that did not arrive, and one more until the first did
@@ -201,7 +203,8 @@ class ServerApis:
 
     def __getstate__(self) -> dict[str, object]:
         """Return the state to pickle, without caches and without clock times, which are invalid in another process."""
-        return {**vars(self), "_by_credential": {}, "_paused_until": -inf, "_graphql_off_until": -inf}
+        caches: dict[str, object] = {"_by_credential": {}, "field_properties": {}}
+        return {**vars(self), **caches, "_paused_until": -inf, "_graphql_off_until": -inf}
 
 
 def credential_in(headers: Iterable[tuple[str, str]]) -> tuple[tuple[str, str], ...]:

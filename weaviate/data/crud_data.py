@@ -10,6 +10,7 @@ from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
+from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.call_options import (  # noqa: TC001
     ExactBatches,
     ExactExportOptions,
@@ -98,6 +99,7 @@ class DataObject:
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         return self._connection.run(objects.create_object(body, level, data_object))
 
     @overload
@@ -140,6 +142,7 @@ class DataObject:
         check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         self._connection.run(objects.update_object(body, references, level, data_object))
 
     @overload
@@ -175,6 +178,7 @@ class DataObject:
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
+        warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
         self._connection.run(objects.replace_object(body, level, data_object))
 
     @overload

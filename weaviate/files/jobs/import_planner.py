@@ -18,6 +18,7 @@ from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.user_models import row_names
 from weaviate.files.import_report import FileError, Note
+from weaviate.files.jobs.blank_rows import BlankRows
 from weaviate.files.jobs.class_setup import are_all_invalid, may_set_up, set_up
 from weaviate.files.jobs.existing_rows import OlderUuids
 from weaviate.files.jobs.key_spellings import KeySpellings
@@ -84,6 +85,7 @@ class ImportPlanner:
         self.unchecked_spellings: KeySpellings | None = None
         """Set as long as rows must pass `check_keys` before they are sent."""
         self.look_up = UuidLookUp(connection, level)
+        self.blank_texts = BlankRows(connection, self.request, self.warn)
         self.older = OlderUuids(self.look_up, self.say)
         self._connection = connection
         self._say = say
@@ -109,6 +111,13 @@ class ImportPlanner:
         if note.text not in self._reported:
             self._reported.add(note.text)
             self._say(note)
+
+    def warn(self, text: str) -> None:
+        """Issue a warning. It becomes a note on the command line, and in the tasks of Ray, which show no warnings."""
+        if self.is_command or self.source.counter is not None:
+            self.say(Note(text))
+        else:
+            warn_caller(text, UserWarning)
 
     def open(self) -> None:
         """Open the source if it is a table or an iterable. Files need the class, so `survey` opens them later."""
@@ -295,10 +304,8 @@ class ImportPlanner:
         if self.unchecked_spellings is None or not parts:
             return
         text = yield from self.unchecked_spellings.check(parts, self.older)
-        if text and (self.is_command or self.source.counter is not None):  # the tasks of Ray show no warnings
-            self.say(Note(text))
-        elif text:
-            warn_caller(text, UserWarning)
+        if text:
+            self.warn(text)
         # Reset this last, so that no row is sent if the warning is raised as an error.
         if text or not self.unchecked_spellings.strays:
             self.unchecked_spellings = None

@@ -108,7 +108,8 @@ class RowImport:
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return (is_first and not reads_ahead) or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and (self.planner.is_streamed_update or self._is_due(part))
+        is_urgent = self.planner.is_streamed_update or bool(self.planner.blank_texts.pending)
+        return bool(self._unresolved) and (is_urgent or self._is_due(part))
 
     def check_vectors_used(self) -> None:
         """Raise `ValueError` if the source has ended before the vectors that were passed beside it."""
@@ -166,6 +167,7 @@ class RowImport:
             while self._unplanned:
                 self._read(destination, self._unplanned[0])
                 self._unplanned.popleft()
+        self.planner.blank_texts.warn(is_dry=self.planner.is_dry)
         yield from self.planner.check_keys([read for read, _ in self._unresolved])
         yield from self.planner.older.restore(self._unresolved)
         if self._existing:
@@ -218,7 +220,8 @@ class RowImport:
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
         self.counter.separate_repeats(read)
         needs_look_up = reader.uuids.older or self._existing or self.planner.unchecked_spellings
-        if needs_look_up or self._twins.may_be_in(read) or self._unresolved:
+        needs_warning = self.planner.blank_texts.find(read)
+        if needs_look_up or needs_warning or self._twins.may_be_in(read) or self._unresolved:
             # `RowGroups` has copied every row of the part, except possibly the last.
             if self.source.is_stream or self.request.has_functions:
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]

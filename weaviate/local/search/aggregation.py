@@ -139,7 +139,9 @@ def _hybrid_documents(
     texts = [name for name, each in collection.searchable.items() if each["dataType"] == ["text"]]
     if hybrid.alpha < 1 and collection.searchable:
         wanted = bm25.keywords(collection, hybrid.text, texts, argument.get("bm25SearchOperator"))
-        scored = bm25.Ranking(wanted, collection, collection.partition(tenant)).best(most)
+        ranking = bm25.Ranking(wanted, collection, collection.partition(tenant))
+        server.store.faults += ranking.faults()
+        scored = ranking.best(most)
         if hybrid.near is not None and argument.get("maxVectorDistance") is not None:
             within = {document for document, _ in near}
             scored = [(document, score) for document, score in scored if document in within]

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
 from weaviate._core.objects import meters_between
-from weaviate._core.tokenization import Analyzer
+from weaviate._core.tokenization import Analyzer, field_properties
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.property_values import nanoseconds
@@ -308,6 +308,13 @@ class Evaluation:
         if clause.value:
             self.note_underscore(name, documents)
 
+    def note_blank_texts(self, definition: Mapping[str, Any]) -> None:
+        """Record a `BLANK_TEXT` warning for a filter that reads the keyword index of a property with a blank text."""
+        name = definition["name"]
+        is_exposed = name in field_properties(self.collection.document)
+        if is_exposed and self.partition.text_index(name, Analyzer.of(definition)).blanks:
+            self.store.faults.append(server_faults.BLANK_TEXT.about(self.collection.name, name))
+
     def note_spellings(self, clause: WhereClause, found: set[int]) -> None:
         """Record a `UUID_SPELLING` warning if a real server's matches for a filter would differ from `found`.
 
@@ -379,6 +386,8 @@ class Evaluation:
             self.note_far_dates(clause, self.value_index(definition), terms[0], found)
         if clause.operator in {*RANGES, "Like"} and not definition["indexFilterable"] and name in self.partition.left:
             self.store.faults.append(server_faults.OLD_WORDS.about(name))
+        if found and not definition["indexFilterable"]:
+            self.note_blank_texts(definition)
         if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
             # The range index does not contain objects without a value.
             return {document for document in found if name in self.partition.documents[document].properties}

@@ -296,7 +296,9 @@ class ObjectSearch:
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
         """Prepare a keyword search."""
         wanted = bm25.keywords(self.collection, text, argument.get("properties") or (), operator)
-        return bm25.Ranking(wanted, self.collection, self.partition)
+        ranking = bm25.Ranking(wanted, self.collection, self.partition)
+        self.server.store.faults += ranking.faults()
+        return ranking
 
     def ranked(self, ranking: bm25.Ranking, limit: int) -> Found:
         """Return the best `limit` (document, score) pairs of a keyword search.

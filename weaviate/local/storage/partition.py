@@ -12,7 +12,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 from zlib import crc32
 
-from weaviate._core.tokenization import SEPARATOR
+from weaviate._core.tokenization import SEPARATOR, has_blank_text
 from weaviate.local.exchange import Refusal
 from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, dimensions_of
 
@@ -338,6 +338,8 @@ class TextIndex:
         """The number of tokens by document number."""
         self.texts = self.total = 0
         """`texts` is the number of documents with tokens, and `total` is the number of all their tokens."""
+        self.blanks = 0
+        """The number of documents with a blank text that damages the index of a real server."""
         self._postings: dict[str, Postings] = {}
         self._packed: PackedPostings | None = None
         if len(objects) > FEW:
@@ -347,6 +349,7 @@ class TextIndex:
                 self._packed = PackedPostings(self._encoded(objects.get(each)) for each in range(max(objects) + 1))
                 self.lengths.frombytes(self._packed.lengths)
                 self.texts, self.total = len(self.lengths) - self.lengths.count(0), sum(self.lengths)
+                self.blanks = sum(map(self._has_blank, objects.values()))
         if self._packed is None:
             for document in sorted(objects):
                 self.add(objects[document])
@@ -365,6 +368,7 @@ class TextIndex:
         """Add an object."""
         document, known = stored.document, self._postings
         is_last = document >= len(self.lengths)
+        self.blanks += self._has_blank(stored)
         for word, frequency in Counter(self._count_tokens(stored)).items():
             documents, frequencies = known.get(word) or known.setdefault(word, self.postings(word))
             at = len(documents) if is_last else bisect_left(documents, document)
@@ -374,6 +378,7 @@ class TextIndex:
     def remove(self, stored: StoredObject) -> None:
         """Remove an object."""
         tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
+        self.blanks -= self._has_blank(stored)
         self.texts -= bool(tokens)
         self.total -= len(tokens)
         for word in set(tokens):
@@ -382,6 +387,9 @@ class TextIndex:
             del documents[at], frequencies[at]
             if not documents:
                 del self._postings[word]
+
+    def _has_blank(self, stored: StoredObject) -> bool:
+        return self.analyzer.tokenization == "field" and has_blank_text(stored.properties.get(self.name))
 
     def _encoded(self, stored: StoredObject | None) -> bytes:
         value = None if stored is None else stored.properties.get(self.name)

@@ -1,0 +1,221 @@
+"""A blank text in a searchable `field` property damages the server's keyword index, so its write warns."""
+
+import asyncio
+import warnings
+
+import numpy as np
+import pandas as pd
+import pytest
+
+import weaviate
+from tests.local.conftest import prop, uid
+from tests.typing.typed_library import Article
+from tests.unit.support import URL
+from weaviate.connect import Response
+from weaviate.local import LocalTransport, ProductionWarning
+
+BLANK = "because of an empty or blank text in Article.tags"
+FIRST = uid(1)
+ALL = {"path": ["title"], "operator": "Like", "valueText": "*"}
+
+
+class Recording(LocalTransport):
+    """Local mode that lists its requests, and reports a version."""
+
+    def __init__(self, version="1.39.0"):
+        super().__init__()
+        self.version = version
+        self.requests = []
+
+    def send(self, request, deadline):
+        self.requests.append((request.method, request.target))
+        if request.target.endswith("/meta"):
+            return Response(200, {"content-type": "application/json"}, b'{"version": "%s"}' % self.version.encode())
+        return super().send(request, deadline)
+
+
+def library(transport=None, **settings):
+    client = weaviate.Client(URL, transport=transport or Recording())
+    tags = prop("tags", "text[]") | {"tokenization": "field"} | settings
+    sku = prop("sku", "text") | {"tokenization": "field"}
+    client.schema.create_class({"class": "Article", "properties": [prop("title", "text"), tags, sku]})
+    client.data_object.create({"title": "Tides"}, "Article", FIRST)
+    return client
+
+
+def stored_tags(client):
+    return [
+        item["properties"]["tags"] for item in client.data_object.iterate("Article") if "tags" in item["properties"]
+    ]
+
+
+def add(client, *arguments):
+    with client.batch as batch:
+        batch.add_data_object(*arguments)
+
+
+def changed(client, tags):
+    article = client.data_object.get_by_id(FIRST, class_name=Article)
+    article.tags = tags
+    return article
+
+
+def after_a_look_up(client):
+    """Make the client cache the class, as a sorted query does."""
+    client.query.get("Article", ["title"]).with_sort({"path": ["title"], "order": "asc"}).do()
+    return client
+
+
+WRITES = {
+    "import": lambda client, tags: client.batch.import_objects([{"tags": tags}], "Article"),
+    "import of a generator": lambda client, tags: client.batch.import_objects(iter([{"tags": tags}]), "Article"),
+    "import of a frame": lambda client, tags: client.batch.import_objects(pd.DataFrame({"tags": [tags]}), "Article"),
+    "typed import": lambda client, tags: client.batch.import_objects([Article(tags=tags)], Article),
+    "update of rows": lambda client, tags: client.batch.update_objects("Article", [{"id": FIRST, "tags": tags}]),
+    "update by a filter": lambda client, tags: client.batch.update_objects("Article", {"tags": tags}, where=ALL),
+    "update of typed objects": lambda client, tags: client.batch.update_objects(Article, [changed(client, tags)]),
+    "create": lambda client, tags: client.data_object.create(Article(tags=tags)),
+    "create from a dict": lambda client, tags: client.data_object.create({"tags": tags}, Article),
+    "replace": lambda client, tags: client.data_object.replace(changed(client, tags)),
+    "update": lambda client, tags: client.data_object.update(changed(client, tags)),
+    "batch": lambda client, tags: add(client, Article(tags=tags)),
+    "batch of dicts": lambda client, tags: add(client, {"tags": tags}, Article),
+    "cached class": lambda client, tags: after_a_look_up(client).data_object.create({"Tags": tags}, "Article"),
+    "cached class in a batch": lambda client, tags: add(after_a_look_up(client), {"tags": tags}, "Article"),
+}
+each_write = pytest.mark.parametrize("write", WRITES.values(), ids=WRITES)
+
+
+@each_write
+def test_a_blank_text_warns_once_and_is_stored_as_it_is(write):
+    client = library()
+
+    with pytest.warns(UserWarning, match=BLANK) as warned:
+        write(client, ["sea", " "])
+    assert stored_tags(client) == [["sea", " "]]
+    write(client, [""])
+
+    assert [each.filename for each in warned] == [__file__]
+
+
+@each_write
+def test_a_warning_that_is_an_error_stops_each_such_write(write):
+    client = library()
+
+    for _ in range(2):
+        with pytest.raises(UserWarning, match=BLANK):
+            write(client, [""])
+
+    assert stored_tags(client) == []
+
+
+@each_write
+def test_the_warning_costs_no_request(write):
+    with_blank, without = Recording(), Recording()
+
+    with pytest.warns(UserWarning, match=BLANK):
+        write(library(with_blank), [""])
+    write(library(without), ["sea"])
+
+    assert [method for method, _ in with_blank.requests] == [method for method, _ in without.requests]
+
+
+@pytest.mark.parametrize("text", ["", " \t\r\n", "\N{NO-BREAK SPACE}\N{IDEOGRAPHIC SPACE}"])
+def test_each_property_has_its_own_warning(text):
+    client = library()
+
+    with pytest.warns(UserWarning, match="blank text") as warned:
+        client.batch.import_objects([{"sku": text, "tags": np.array([text])}] * 500, "Article")
+
+    assert len(warned) == 2
+
+
+@pytest.mark.parametrize("row", [{"sku": None}, {"tags": []}, {"title": ""}, {"sku": "\x1c"}, {"sku": "?"}], ids=str)
+def test_other_values_do_not_warn(row):
+    assert library().batch.import_objects([row], "Article").stored == 1
+
+
+def test_a_text_that_null_names_is_not_written_and_does_not_warn():
+    client = library()
+
+    client.batch.import_objects([{"sku": ""}], "Article", null="")
+    client.batch.update_objects("Article", [{"id": FIRST, "sku": ""}], null="")
+
+
+@pytest.mark.parametrize("settings", [{"indexSearchable": False}, {"tokenization": "word"}], ids=str)
+def test_the_definition_of_the_server_counts_more_than_a_typed_class(settings):
+    client = library(**settings)
+
+    client.batch.import_objects([Article(tags=[""])], Article)
+    after_a_look_up(client).data_object.create(Article(tags=[""]))
+
+
+@pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
+def test_servers_without_the_bug_get_no_warning(version):
+    library(Recording(version)).data_object.create(Article(tags=[""]))
+
+
+def test_a_dry_run_does_not_use_up_the_warning():
+    client = library()
+
+    for dry_run in True, False:
+        with pytest.warns(UserWarning, match=BLANK):
+            client.batch.update_objects("Article", [{"id": FIRST, "tags": [""]}], dry_run=dry_run)
+
+
+@pytest.mark.parametrize("call", ["import", "update"])
+def test_a_job_that_the_warning_ends_accounts_for_every_row_that_it_took(call):
+    client = library()
+    rows = ({"id": uid(number + 2), "tags": ["sea" * (number != 250)]} for number in range(400))
+
+    with pytest.raises(UserWarning, match=BLANK) as raised:
+        if call == "import":
+            client.batch.import_objects(rows, "Article")
+        else:
+            client.batch.update_objects("Article", rows, upsert=True)
+
+    result = raised.value.result
+    written = result.stored if call == "import" else result.created
+    assert stored_tags(client) == [["sea"]] * written
+    assert [item.index for item in result.failed] == list(range(written, 400 - len(list(rows))))
+
+
+def test_asyncio_warns_too():
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            tags = prop("tags", "text[]") | {"tokenization": "field"}
+            await client.schema.create_class({"class": "Article", "properties": [tags]})
+            with pytest.raises(UserWarning, match=BLANK):
+                await client.data_object.create(Article(tags=[""]))
+            with pytest.raises(UserWarning, match=BLANK):
+                await client.batch.add_data_object(Article(tags=[""]))
+            with pytest.warns(UserWarning, match=BLANK):
+                return await client.batch.import_objects([{"tags": [""]}], "Article")
+
+    assert asyncio.run(run()).stored == 1
+
+
+@pytest.mark.parametrize("count", [1, 600])
+def test_local_mode_warns_about_a_search_that_a_server_could_get_wrong(count):
+    client = library()
+    client.batch.import_objects([{"sku": f"A-{number}"} for number in range(count)], "Article")
+    blank = client.data_object.create({"sku": ""}, "Article")  # the client does not know this class
+
+    def search(text):
+        with warnings.catch_warnings(record=True, action="always") as caught:
+            assert len(client.query.get("Article", ["sku"]).with_bm25(text).do()["data"]["Get"]["Article"]) == 1
+        return [each.category for each in caught]
+
+    assert search("A-0") == [ProductionWarning]
+    assert search("Tides") == []
+    client.data_object.delete(blank, "Article")
+    assert search("A-0") == []
+
+
+def test_local_mode_warns_about_a_filter_that_has_only_the_keyword_index():
+    client = library(indexFilterable=False)
+    client.data_object.create({"tags": ["sea", ""]}, "Article")
+    query = client.query.get("Article", ["tags"])
+
+    with pytest.warns(ProductionWarning, match=BLANK):
+        query.with_where({"path": ["tags"], "operator": "Equal", "valueText": "sea"}).do()
