@@ -570,7 +570,9 @@ def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
     sku = prop("sku", "text") | {"tokenization": "field"}
     name = make_class(prop("n", "int"), sku, multiTenancyConfig={"enabled": True})
     client.schema.add_class_tenants(name, ["anna"])
-    has_fault = faults.BLANK_TEXT.is_in(release_numbers(client.get_meta()["version"]))
+    has_new_index = client.schema.get(name)["invertedIndexConfig"].get("usingBlockMaxWAND")
+    fault = faults.BLANK_TEXT if has_new_index else faults.BLANK_TEXT_IN_OLD_INDEX
+    has_fault = fault.is_in(release_numbers(client.get_meta()["version"]))
     with pytest.warns(UserWarning, match="blank text") if has_fault else nullcontext():
         client.batch.import_objects([{"sku": " "}], name, tenant="anna")
     for first in 0, 300:  # two files, which the server then compacts. It writes no file for a few objects
@@ -586,7 +588,7 @@ def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
             time.sleep(1)
         return numbers(query.do())
 
-    check(faults.BLANK_TEXT, after_compaction, right=[7])
+    check(fault, after_compaction, right=[7])
 
 
 def test_the_guide_has_a_row_for_each_fault():

@@ -190,6 +190,9 @@ BLANK_TEXT = Fault(
     # The compaction takes an empty first key for the end of a segment: https://github.com/weaviate/weaviate/pull/12163
     first=((1, 37, 14), (1, 38, 6)),
 )
+BLANK_TEXT_IN_OLD_INDEX = Fault(BLANK_TEXT.text)
+"""The same bug in the keyword indexes of classes without `usingBlockMaxWAND`, which new classes have from 1.30 on."""
+
 BOOST_PROPERTY = Fault(
     "ignores a boost by '{}', because the query does not return that property. Return it too.", first=((1, 38),)
 )

@@ -96,18 +96,11 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
 
 
 def field_properties(definition: Mapping[str, Any]) -> list[str]:
-    """Return the properties of a class whose keyword index a blank text damages on a server with `BLANK_TEXT`.
-
-    These are searchable and have the tokenization `field`. Nested properties have no keyword index, and an index from
-    before BlockMax WAND has a format without this bug.
-    """
-    has_new_format = section(definition, "invertedIndexConfig").get("usingBlockMaxWAND")
+    """Return the searchable properties with the tokenization `field`. Nested properties have no keyword index."""
     return [
         item["name"]
         for item in definition.get("properties") or ()
-        if item.get("tokenization") == "field"
-        and False not in (item.get("indexSearchable"), item.get("indexInverted"))
-        and item.get("searchableBlockmax", has_new_format)
+        if item.get("tokenization") == "field" and False not in (item.get("indexSearchable"), item.get("indexInverted"))
     ]
 
 

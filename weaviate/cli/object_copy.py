@@ -13,6 +13,7 @@ from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
 from weaviate.cli.connection_options import connection_of
 from weaviate.cli.run_report import failed_row
+from weaviate.data.blank_texts import report_blank_texts
 from weaviate.data.objects import delete_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
@@ -95,6 +96,7 @@ class ClassEnd:
     def __init__(self, side: Side, name: str, tenant: str | None) -> None:
         self.definition = side.run(read_class, name)
         self.objects = ObjectAccess(self.definition, tenant)
+        self.connection = side.connection
         self._side = side
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
@@ -171,6 +173,7 @@ class ObjectCopy:
                 unequal = {uuid: each for uuid, each in unequal.items() if not self._is_newer(pairs, uuid, each)}
             self._report.unchanged += len(contents) - len(unequal)
             self._written.created.update(unequal.keys() - pairs.copies.keys())
+            report_blank_texts(self._target.connection, self._target.definition, unequal.values(), self._report.say)
             for uuid, content in unequal.items():
                 self._written.fingerprints[uuid] = fingerprint(pairs.originals[uuid])
                 yield self._new_object(pairs.originals[uuid], content)

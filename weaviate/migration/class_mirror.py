@@ -13,10 +13,12 @@ from weaviate._core.definitions import has_tenants, omit, properties_by_name, se
 from weaviate._server import schema_calls
 from weaviate._server.error_texts import lacks_node, waits_for
 from weaviate._server.patience import Attempts, Patience
+from weaviate.data.blank_texts import report_blank_texts
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import IncompleteError
 from weaviate.migration.evidence import Writes
+from weaviate.migration.migration_plan import LOG
 from weaviate.migration.object_access import ObjectAccess, fingerprint
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
@@ -26,6 +28,7 @@ if TYPE_CHECKING:
     from typing import TypeAlias
 
     from weaviate._core.objects import ObjectContent
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder
     from weaviate.migration.gate import Gate
@@ -54,8 +57,11 @@ class ClassMirror:
     and of its verified copy. Later rounds read both classes without vectors, and compare fingerprints.
     """
 
-    def __init__(self, keeper: CheckpointKeeper, gate: Gate, patience: Patience, bar: ProgressBar) -> None:
+    def __init__(
+        self, connection: BaseConnection, keeper: CheckpointKeeper, gate: Gate, patience: Patience, bar: ProgressBar
+    ) -> None:
         self.writes = Writes()
+        self._connection = connection
         self._keeper = keeper
         self._gate = gate
         self._patience = patience
@@ -178,6 +184,9 @@ class ClassMirror:
         unequal = yield from copy.unequal(contents, copies)
         if not self._keeper.state.is_contended and unequal.keys() & copies.keys():
             yield from self._keeper.save(is_contended=True)
+        # This goes to the log, as the warnings of a plan do. A warning that is raised would interrupt the copy.
+        definition = self._converter.new | {"class": self._order.name}
+        report_blank_texts(self._connection, definition, unequal.values(), LOG.warning)
         written, rejected = yield from self._write(copy, unequal)
         failed = failed | rejected
         copies = copies | written

@@ -83,7 +83,7 @@ class ClassReplacement:
         self._options = options
         self._bar = bar
         self._gate = Gate(keeper, version, options.accept)
-        self._mirror = ClassMirror(keeper, self._gate, patience, bar)
+        self._mirror = ClassMirror(connection, keeper, self._gate, patience, bar)
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
         self._switch = NameSwitch(keeper, self._gate, self._replicas, version)
         self._watches = "writers" not in options.accept and not connection.is_in_process

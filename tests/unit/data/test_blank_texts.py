@@ -1,6 +1,7 @@
 """A blank text in a searchable `field` property damages the server's keyword index, so its write warns."""
 
 import asyncio
+import json
 import warnings
 
 import numpy as np
@@ -153,6 +154,44 @@ def test_the_definition_of_the_server_counts_more_than_a_typed_class(settings):
 @pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
 def test_servers_without_the_bug_get_no_warning(version):
     library(Recording(version)).data_object.create(Article(tags=[""]))
+
+
+@pytest.mark.parametrize("version", ["1.24.26", "1.29.0", "1.37.14", "1.38.6", "1.40.0"])
+def test_servers_with_the_bug_get_the_warning(version):
+    with pytest.warns(UserWarning, match=BLANK):
+        library(Recording(version)).data_object.create(Article(tags=[""]))
+
+
+def test_a_schema_change_logs_the_warning_when_it_copies_a_blank_text(caplog):
+    client = weaviate.Client(":memory:")
+    client.batch.import_objects([{"sku": ""}, {"sku": " "}, {"sku": "A-1"}], "Item")
+
+    client.schema.apply({"class": "Item", "properties": [prop("sku", "text", tokenization="field")]})
+
+    assert caplog.text.count("blank text in Item.sku") == 1
+
+
+def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
+    patches = []
+
+    class Patches(LocalTransport):
+        def send(self, request, deadline):
+            if request.method == "PATCH":
+                patches.append(json.loads(request.content)["properties"]["sku"])
+            return super().send(request, deadline)
+
+    client = weaviate.Client(
+        URL, transport=Patches(vectorizer=lambda texts: [[1.0, "a-1" in it.lower()] for it in texts])
+    )
+    properties = [prop("title", "text"), prop("sku", "text", tokenization="field")]
+    client.schema.create_class({"class": "Item", "properties": properties})
+    client.data_object.create({"title": "Tides", "sku": "A-1"}, "Item", FIRST)
+
+    client.batch.update_objects("Item", [{"id": FIRST, "sku": None}])
+
+    (item,) = client.data_object.iterate("Item", include=["vector"])
+    assert (item["properties"], item["vector"]) == ({"title": "Tides"}, [1, 0])
+    assert patches == ["\N{ZERO WIDTH SPACE}", None]
 
 
 def test_a_dry_run_does_not_use_up_the_warning():

@@ -10,7 +10,7 @@ from weaviate.data.objects import typed_object
 from weaviate.files.sources.base_source import ROW_ERRORS
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Sequence
 
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
@@ -36,13 +36,17 @@ class BlankRows:
         self._reader: RowReader | None = None
         self._watched: list[str] = []
 
+    def exposed(self, definition: JsonObject | None) -> Sequence[str]:
+        """Return the properties in which a blank text does harm. `definition` is None if the class can't be read."""
+        return exposed_properties(self._connection, definition, self._request.given_class)
+
     def find(self, read: ReadPart) -> bool:
         """Look for blank texts in a chunk of rows. Return True if the rows must wait for `warn`."""
         destination = read.destination
         name = destination.class_name
         if destination.reader is not self._reader:  # the plan has changed, and may know the class now
             self._reader = destination.reader
-            exposed = exposed_properties(self._connection, destination.plan.definition, self._request.given_class)
+            exposed = self.exposed(destination.plan.definition)
             self._watched = [each for each in exposed if (name, each) not in self._found]
         for values in self._written_values(read) if self._watched else ():
             for found in blank_properties(values, self._watched):

@@ -41,6 +41,9 @@ if TYPE_CHECKING:
 
 _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
 
+_INVISIBLE_TEXT = "\N{ZERO WIDTH SPACE}"
+"""A placeholder without words that the server does not trim, so it does not run into `BLANK_TEXT`."""
+
 
 class ReadRefusedError(Exception):
     """An object was not patched, because the client lacks the permission to read it. Call `stop_reading`, and retry."""
@@ -50,11 +53,12 @@ class KeptVectors:
     """Patches the objects of a class, and keeps each computed vector unless its source properties change.
 
     `definition` is None if the client may not read the class. `computed` has the settings of each vector that a
-    vectorizer computes, by name.
+    vectorizer computes, by name. `never_blank` names the properties whose keyword index a blank text would damage.
     """
 
-    def __init__(self, class_name: str, definition: JsonObject | None) -> None:
+    def __init__(self, class_name: str, definition: JsonObject | None, never_blank: Collection[str] = ()) -> None:
         self._name = class_name
+        self._never_blank = never_blank
         self._definition = definition or {}
         self._properties = properties_by_name(self._definition)
         vectors = vectors_by_name(self._definition).items()
@@ -148,7 +152,9 @@ class KeptVectors:
             for vector in vectors
         )
         texts = [self._name] if is_last else []
-        return texts if self._data_type(name).endswith("[]") else "".join(texts)
+        if self._data_type(name).endswith("[]"):
+            return texts
+        return "".join(texts) or (_INVISIBLE_TEXT if name in self._never_blank else "")
 
     def _left_to_server(self, body: JsonObject) -> set[str]:
         """Return the names of the computed vectors that the patch `body` does not supply, and leaves to the server."""

@@ -91,7 +91,8 @@ class Changes:
         self._known = properties_by_name(definition or {})
         is_hidden = definition is None and rows.main.may_have_objects
         visible_definition = None if is_hidden else (definition or {"properties": []})
-        self.vectors = KeptVectors(rows.request.class_name, visible_definition)
+        never_blank = rows.planner.blank_texts.exposed(definition)
+        self.vectors = KeptVectors(rows.request.class_name, visible_definition, never_blank)
 
     def of_part(self, read: ReadPart) -> list[Change]:
         """Return a change for each row. The change for an invalid row has `error` set."""
