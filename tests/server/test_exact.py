@@ -44,6 +44,7 @@ def files(client, make_class):
     return fill(client, make_class(SOURCE, NUMBER), [{"source": source} for source in FILES])
 
 
+@pytest.mark.filterwarnings("ignore:.* blank text")
 def test_a_text_equals_only_itself_in_every_tokenization(client, make_class):
     properties = [{"name": name, "dataType": ["text"], "tokenization": name} for name in TOKENIZATIONS]
     name = fill(client, make_class(NUMBER, *properties), [dict.fromkeys(TOKENIZATIONS, each) for each in TEXTS])

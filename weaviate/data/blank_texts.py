@@ -69,11 +69,12 @@ def exposed_properties(connection: BaseConnection, definition: JsonObject | None
 
 
 @lru_cache(maxsize=1000)
-def _declared_properties(model: Any) -> Sequence[str]:
+def _declared_properties(model: type) -> Sequence[str]:
     """Return the searchable `field` properties of a typed class."""
     from weaviate.classes.class_definition import definition_of
+    from weaviate.classes.record import Model
 
-    return field_properties(definition_of(model)) if issubclass(model, TypedClass) else ()
+    return field_properties(definition_of(model)) if issubclass(model, Model) else ()
 
 
 def blank_properties(values: Mapping[str, Any], names: Iterable[str]) -> list[str]:
