@@ -23,6 +23,9 @@ if TYPE_CHECKING:
 SLOW = "Slow query"
 """The beginning of the warning about a slow workaround, which excuses no wrong answer."""
 
+BLANK = "blank text in"
+"""A part of the warning about blank texts. Their harm comes with a later compaction, so it excuses nothing either."""
+
 
 def settings_of(server: Abilities) -> dict[str, str]:
     """Return the environment of a server."""
@@ -105,7 +108,7 @@ class Stage:
         if call.writes:
             self._contents = None
         texts = (str(each.message) for each in caught if issubclass(each.category, UserWarning))
-        warned = frozenset(text for text in texts if not text.startswith(SLOW))
+        warned = frozenset(text for text in texts if not text.startswith(SLOW) and BLANK not in text)
         problem = None if error else call.problem(result, before, self.contents())
         wrong = call.wrong_objects(result, before, self.contents()) - before.expired if problem else ()
         return Answer(result, error, problem, warned, frozenset(wrong))

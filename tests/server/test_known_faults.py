@@ -572,23 +572,27 @@ def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
     client.schema.add_class_tenants(name, ["anna"])
     has_new_index = client.schema.get(name)["invertedIndexConfig"].get("usingBlockMaxWAND")
     fault = faults.BLANK_TEXT if has_new_index else faults.BLANK_TEXT_IN_OLD_INDEX
-    has_fault = fault.is_in(release_numbers(client.get_meta()["version"]))
-    with pytest.warns(UserWarning, match="blank text") if has_fault else nullcontext():
+    release = release_numbers(client.get_meta()["version"])
+    with pytest.warns(UserWarning, match="blank text") if fault.is_in(release) else nullcontext():
         client.batch.import_objects([{"sku": " "}], name, tenant="anna")
     for first in 0, 300:  # two files, which the server then compacts. It writes no file for a few objects
         rows = [{"n": n, "sku": f"A-{n}"} for n in range(first, first + 300)]
         client.batch.import_objects(rows, name, tenant="anna")
         reload_tenant(client, name, "anna")
-    query = client.query.get(name, ["n"]).with_bm25("A-7").with_tenant("anna")
+    search = client.query.get(name, ["n"]).with_bm25("A-7")
+    equal = client.query.get(name, ["n"]).with_where({"path": ["sku"], "operator": "Equal", "valueText": "A-7"})
 
-    def after_compaction():
-        for _ in range(0 if back_end.is_local else 300 if has_fault else 15):
-            if not numbers(query.do()):
+    def after_compaction(query, fault):
+        seconds = 300 if fault.is_in(release) else 10  # no request shows whether a compaction has run
+        for _ in range(0 if back_end.is_local else seconds):
+            if not numbers(query.with_tenant("anna").do()):
                 break
             time.sleep(1)
-        return numbers(query.do())
+        return numbers(query.with_tenant("anna").do())
 
-    check(fault, after_compaction, right=[7])
+    check(fault, lambda: after_compaction(search, fault), right=[7])
+    in_filters = faults.BLANK_TEXT_IN_FILTERS
+    check(in_filters, lambda: after_compaction(equal, in_filters), right=[7], is_noted=False)
 
 
 def test_the_guide_has_a_row_for_each_fault():

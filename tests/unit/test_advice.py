@@ -26,7 +26,7 @@ PROGRAMS = {"weaviate": command, "weaviate-typed": command, "weaviate-codegen": 
 EXAMPLES = {"WEAVIATE_API_KEY", "my_api", "my_graphql", "my_rest", "schema.json", "weaviate_typed", "word_count"}
 OF_OTHER_PROJECTS = {
     *("AsyncHTTPTransport", "HTTPTransport", "TSNE", "n_components", "offline_access", "orient", "run_sync"),
-    *("to_json", "to_thread", "tzinfo", "--no-deps", "TYPE_CHECKING_WITH_PYREFLY"),
+    *("to_json", "to_numpy", "to_thread", "tzinfo", "--no-deps", "TYPE_CHECKING_WITH_PYREFLY"),
 }
 OF_THE_SERVER = {
     "--write-timeout",

@@ -9,12 +9,16 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 import orjson
 
+from weaviate._core.definitions import section
 from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings, warn_caller
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
 
 Release: TypeAlias = tuple[int, ...]
 
@@ -193,6 +197,11 @@ BLANK_TEXT = Fault(
 BLANK_TEXT_IN_OLD_INDEX = Fault(BLANK_TEXT.text)
 """The same bug in the keyword indexes of classes without `usingBlockMaxWAND`, which new classes have from 1.30 on."""
 
+BLANK_TEXT_IN_FILTERS = Fault(
+    "can lose other objects from filters and keyword searches, because of an empty or blank text in {}.{}, which has"
+    " the tokenization field. Store None instead, and leave blank texts out of lists.",
+    fixed=((1, 25, 25), (1, 26, 10), (1, 27, 3)),
+)
 BOOST_PROPERTY = Fault(
     "ignores a boost by '{}', because the query does not return that property. Return it too.", first=((1, 38),)
 )
@@ -307,6 +316,26 @@ TARGET_WITHOUT_TENANTS = Fault(
     "fails to return references to {} in the query of a tenant, because that class has no tenants."
     " Read the targets with a second request."
 )
+
+
+def harmed_by_blank_texts(definition: Mapping[str, Any], release: Release) -> list[str]:
+    """Return the properties of a class whose index a blank text damages on a server of this version.
+
+    Nested properties are not among them, because they have no keyword index.
+    """
+    has_new_index = section(definition, "invertedIndexConfig").get("usingBlockMaxWAND")
+    faults = {
+        "indexSearchable": BLANK_TEXT if has_new_index else BLANK_TEXT_IN_OLD_INDEX,
+        "indexFilterable": BLANK_TEXT_IN_FILTERS,
+    }
+    indexes = [index for index, fault in faults.items() if fault.is_in(release)]
+    return [
+        item["name"]
+        for item in definition.get("properties") or ()
+        if item.get("tokenization") == "field"
+        and item.get("indexInverted") is not False
+        and any(item.get(index) is not False for index in indexes)
+    ]
 
 
 # Warnings about "far" dates. The server indexes a date as 64-bit nanoseconds, so dates before 1677-09-22 or after

@@ -95,15 +95,6 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
     return words - set(settings.get("removals") or ())
 
 
-def field_properties(definition: Mapping[str, Any]) -> list[str]:
-    """Return the searchable properties with the tokenization `field`. Nested properties have no keyword index."""
-    return [
-        item["name"]
-        for item in definition.get("properties") or ()
-        if item.get("tokenization") == "field" and False not in (item.get("indexSearchable"), item.get("indexInverted"))
-    ]
-
-
 def has_blank_text(value: Any) -> bool:
     """Return True for a text that the tokenization `field` turns into an empty token, and for a list with one."""
     if isinstance(value, str):

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import describe_vectors, did_you_mean
-from weaviate._core.tokenization import field_properties
+from weaviate._core.server_faults import harmed_by_blank_texts
 from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_node
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
@@ -413,12 +413,12 @@ class Catalog:
         """Cache a value under `key`. If the cache is full, clear it first.
 
         `stamp` is the result of `ServerApis.stamp` from the start of the lookup, and decides when the value expires.
-        The default is a stamp of the current moment.
+        The default is a stamp of the current moment. A key that is a string is the name of a class.
         """
         if len(self._entries) >= _MOST_ENTRIES:
             self._entries.clear()
         self._entries[self._own(key)] = stamp or self.apis.stamp(), value
-        if isinstance(key, str) and is_object(value) and (names := field_properties(value)):  # a class, by its name
+        if isinstance(key, str) and is_object(value) and (names := harmed_by_blank_texts(value, self.apis.release)):
             self.apis.field_properties[key] = names
 
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:

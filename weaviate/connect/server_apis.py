@@ -58,7 +58,7 @@ class ServerApis:
         self.prefers_messages = True
         self.uses_grpc_web = False
         self.field_properties: dict[str, list[str]] = {}
-        """The searchable `field` properties of the classes in any catalog. Writes to other classes skip the catalog."""
+        """The properties that blank texts harm, for the classes in any catalog. Other writes skip the catalog."""
         self._by_credential: dict[object, Any] = {}
         self._clock = clock
         self._lost_messages = 1  # messages in a row that did not arrive, and one more until the first did

@@ -8,9 +8,8 @@ from __future__ import annotations
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import section
-from weaviate._core.server_faults import BLANK_TEXT, BLANK_TEXT_IN_OLD_INDEX
-from weaviate._core.tokenization import field_properties, has_blank_text
+from weaviate._core.server_faults import BLANK_TEXT, BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts
+from weaviate._core.tokenization import has_blank_text
 from weaviate._server.catalog import Catalog
 from weaviate.types import TypedClass, is_mapping
 from weaviate.warnings import warn_caller
@@ -19,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate._core.objects import ObjectContent
+    from weaviate._core.server_faults import Release
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.types import JsonObject
 
@@ -33,7 +33,7 @@ def warn_of_blank_texts(
     The typed class is that of `data_object`, or else `class_name`.
     """
     model = type(data_object) if isinstance(data_object, TypedClass) else class_name
-    suspects = _declared_properties(model) if isinstance(model, type) else ()
+    suspects = _declared_properties(model, connection.apis.release) if isinstance(model, type) else ()
     suspects = suspects or connection.apis.field_properties.get(name, ())
     if suspects and is_mapping(properties) and blank_properties(properties, suspects):
         known = Catalog.of(connection).recall(name)
@@ -58,23 +58,22 @@ def exposed_properties(connection: BaseConnection, definition: JsonObject | None
     `definition` is the class as the server has it. If that is unknown, `model` counts, provided it is a typed class.
     """
     release = connection.apis.release
-    if definition is None:
-        names = _declared_properties(model) if isinstance(model, type) else ()
-        has_new_index = release >= _FIRST_WITH_BLOCKMAX  # a typed class doesn't record that, so assume a new class
-    else:
-        names = field_properties(definition)
-        has_new_index = bool(section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"))
-    fault = BLANK_TEXT if has_new_index else BLANK_TEXT_IN_OLD_INDEX
-    return names if fault.is_in(release) else ()
+    if definition is not None:
+        return harmed_by_blank_texts(definition, release)
+    return _declared_properties(model, release) if isinstance(model, type) else ()
 
 
 @lru_cache(maxsize=1000)
-def _declared_properties(model: type) -> Sequence[str]:
-    """Return the searchable `field` properties of a typed class."""
+def _declared_properties(model: type, release: Release) -> Sequence[str]:
+    """Return the properties of a typed class in which a blank text does harm."""
     from weaviate.classes.class_definition import definition_of
     from weaviate.classes.record import Model
 
-    return field_properties(definition_of(model)) if issubclass(model, Model) else ()
+    if not issubclass(model, Model):
+        return ()
+    # A typed class doesn't record the format of its indexes, so assume that of a new class.
+    index = {"usingBlockMaxWAND": release >= _FIRST_WITH_BLOCKMAX}
+    return harmed_by_blank_texts(definition_of(model) | {"invertedIndexConfig": index}, release)
 
 
 def blank_properties(values: Mapping[str, Any], names: Iterable[str]) -> list[str]:
@@ -98,6 +97,7 @@ def warn_once(
     warned = Catalog.of(connection).warned
     key = BLANK_TEXT, class_name, name
     if key not in warned:
-        warn(f"Weaviate {BLANK_TEXT.about(class_name, name)}")
+        fault = BLANK_TEXT_IN_FILTERS if BLANK_TEXT_IN_FILTERS.is_in(connection.apis.release) else BLANK_TEXT
+        warn(f"Weaviate {fault.about(class_name, name)}")
         if not is_dry:
             warned.add(key)

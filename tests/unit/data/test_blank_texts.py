@@ -162,6 +162,15 @@ def test_servers_with_the_bug_get_the_warning(version):
         library(Recording(version)).data_object.create(Article(tags=[""]))
 
 
+def test_the_oldest_servers_lose_objects_from_filters_too():
+    client = library(Recording("1.24.26"), indexSearchable=False)
+
+    with pytest.warns(UserWarning, match="from filters and keyword searches") as warned:
+        client.batch.import_objects([{"tags": [""]}], "Article")
+
+    assert "indexSearchable" not in str(warned[0].message)
+
+
 def test_a_schema_change_logs_the_warning_when_it_copies_a_blank_text(caplog):
     client = weaviate.Client(":memory:")
     client.batch.import_objects([{"sku": ""}, {"sku": " "}, {"sku": "A-1"}], "Item")

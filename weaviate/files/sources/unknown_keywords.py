@@ -26,19 +26,21 @@ _DECIDING = ("tenant", "if_exists", "uuid", "vector", "null", "rename", "columns
 """The arguments that decide what is written or where."""
 
 _OTHER_NAMES = {
-    "tenant": "namespace partition",
-    "if_exists": "on_conflict on_duplicate if_not_exists exist_ok skip_existing skip_duplicates ignore_existing"
-    " ignore_conflicts ignore_duplicates update_existing overwrite overwrite_existing replace replace_existing upsert"
-    " mode write_mode",
-    "uuid": "id uid guid key primary_key pk unique_key index_col",
-    "vector": "embedding embed emb vec",
-    "null": "na na_values missing_values",
-    "rename": "mapping column_mapping column_map field_mapping",
-    "columns": "usecols cols names fields properties select include exclude drop",
-    "dry_run": "dry_run dry preview simulate validate_only check_only",
-    "where": "where filter",
-    "limit": "limit nrows max_rows",
-    "ttl": "ttl time_to_live expires_at expires_in",
+    "tenant": ["namespace", "partition"],
+    "if_exists": [
+        *("on_conflict", "on_duplicate", "if_not_exists", "exist_ok", "mode", "write_mode", "upsert"),
+        *("skip_existing", "skip_duplicates", "ignore_existing", "ignore_conflicts", "ignore_duplicates"),
+        *("overwrite", "overwrite_existing", "replace", "replace_existing", "update_existing"),
+    ],
+    "uuid": ["id", "uid", "guid", "key", "primary_key", "pk", "unique_key", "index_col"],
+    "vector": ["embedding", "embed", "emb", "vec"],
+    "null": ["na", "na_values", "missing_values"],
+    "rename": ["mapping", "column_mapping", "column_map", "field_mapping"],
+    "columns": ["usecols", "cols", "names", "fields", "properties", "select", "include", "exclude", "drop"],
+    "dry_run": ["dry_run", "dry", "preview", "simulate", "validate_only", "check_only"],
+    "where": ["where", "filter"],
+    "limit": ["limit", "nrows", "max_rows"],
+    "ttl": ["ttl", "time_to_live", "expires_at", "expires_in"],
 }
 """The names that other libraries have for each instruction. An import has no argument for the last four."""
 
@@ -103,7 +105,7 @@ def _meaning(keyword: str, value: object) -> str | None:
 
 def _is_other_name(text: str, meant: str) -> bool:
     """Return True if a keyword without underscores is another library's name for an instruction, or its plural."""
-    names = _OTHER_NAMES[meant].replace("_", "").split()
+    names = [name.replace("_", "") for name in _OTHER_NAMES[meant]]
     return text in names or text.removesuffix("s") in names
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
 from weaviate._core.objects import meters_between
-from weaviate._core.tokenization import Analyzer, field_properties
+from weaviate._core.tokenization import Analyzer
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.property_values import nanoseconds
@@ -311,7 +311,7 @@ class Evaluation:
     def note_blank_texts(self, definition: Mapping[str, Any]) -> None:
         """Record a `BLANK_TEXT` warning for a filter that reads the keyword index of a property with a blank text."""
         name = definition["name"]
-        is_exposed = name in field_properties(self.collection.document)
+        is_exposed = definition["indexSearchable"] and definition["tokenization"] == "field"
         if is_exposed and self.partition.text_index(name, Analyzer.of(definition)).blanks:
             self.store.faults.append(server_faults.BLANK_TEXT.about(self.collection.name, name))
 
