@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 import orjson
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import section
 from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings, warn_caller
@@ -330,7 +331,7 @@ def harmed_by_blank_texts(definition: Mapping[str, Any], release: Release) -> li
     }
     indexes = [index for index, fault in faults.items() if fault.is_in(release)]
     return [
-        item["name"]
+        property_name_of(item["name"])
         for item in definition.get("properties") or ()
         if item.get("tokenization") == "field"
         and item.get("indexInverted") is not False

@@ -26,6 +26,7 @@ from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_clas
 from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object_async
+from weaviate.data.blank_texts import remember_created
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus, _create_class, _get_tenant, _listed, _statuses
 from weaviate.schema.properties.crud_properties import check_data_types
@@ -339,6 +340,7 @@ class AsyncSchema:
                 break
         for definition in classes:
             await self._create_complex_properties_from_class(definition)
+        remember_created(self._connection, classes)
 
     async def _unfinished(self, classes: list[JsonObject]) -> list[JsonObject]:
         """Return the classes that an earlier call created without all cross-references, each with the missing ones."""

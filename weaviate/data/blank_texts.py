@@ -1,6 +1,7 @@
 """Warns before a write of a blank text that makes the server lose the keywords of other objects (`BLANK_TEXT`).
 
-No request is sent for this. The class is known from a job's own look-up, from a typed class, or from the catalog.
+No request is sent for this. The class is known from a job's own look-up, from a typed class, or from the catalog,
+which also has the classes that this client has just created.
 """
 
 from __future__ import annotations
@@ -8,6 +9,7 @@ from __future__ import annotations
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import section
 from weaviate._core.server_faults import BLANK_TEXT, BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts
 from weaviate._core.tokenization import has_blank_text
 from weaviate._server.catalog import Catalog
@@ -36,10 +38,31 @@ def warn_of_blank_texts(
     suspects = _declared_properties(model, connection.apis.release) if isinstance(model, type) else ()
     suspects = suspects or connection.apis.field_properties.get(name, ())
     if suspects and is_mapping(properties) and blank_properties(properties, suspects):
-        known = Catalog.of(connection).recall(name)
-        exposed = exposed_properties(connection, known.value if known.is_current else None, model)
+        exposed = exposed_properties(connection, _recent_definition(connection, name), model)
         for found in blank_properties(properties, exposed):
             warn_once(connection, name, found, partial(warn_caller, category=UserWarning))
+
+
+def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) -> None:
+    """Let writes by a class name warn for as long as the catalog would keep the classes that were just created."""
+    for given in classes:
+        definition = _as_created(given, connection.apis.release)
+        if names := harmed_by_blank_texts(definition, connection.apis.release):
+            # It is not kept under the name alone: queries must not take it for the definition that the server has.
+            Catalog.of(connection).keep(("created", given["class"]), definition)
+            connection.apis.field_properties[given["class"]] = names
+
+
+def _recent_definition(connection: BaseConnection, name: str) -> JsonObject | None:
+    catalog = Catalog.of(connection)
+    recalled = (catalog.recall(name), catalog.recall(("created", name)))
+    return next((known.value for known in recalled if known.is_current), None)
+
+
+def _as_created(definition: JsonObject, release: Release) -> JsonObject:
+    """Return a definition with the format of indexes that a server gives to a new class."""
+    index = {"usingBlockMaxWAND": release >= _FIRST_WITH_BLOCKMAX} | dict(section(definition, "invertedIndexConfig"))
+    return definition | {"invertedIndexConfig": index}
 
 
 def report_blank_texts(
@@ -72,8 +95,7 @@ def _declared_properties(model: type, release: Release) -> Sequence[str]:
     if not issubclass(model, Model):
         return ()
     # A typed class doesn't record the format of its indexes, so assume that of a new class.
-    index = {"usingBlockMaxWAND": release >= _FIRST_WITH_BLOCKMAX}
-    return harmed_by_blank_texts(definition_of(model) | {"invertedIndexConfig": index}, release)
+    return harmed_by_blank_texts(_as_created(definition_of(model), release), release)
 
 
 def blank_properties(values: Mapping[str, Any], names: Iterable[str]) -> list[str]:

@@ -35,6 +35,7 @@ from weaviate._server.schema_calls import add_property
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect, is_not_found
+from weaviate.data.blank_texts import remember_created
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.properties.crud_properties import Property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
@@ -385,6 +386,7 @@ class Schema:
                 break
         for definition in classes:
             self._create_complex_properties_from_class(definition)
+        remember_created(self._connection, classes)
 
     def _unfinished(self, classes: list[JsonObject]) -> list[JsonObject]:
         """Return the classes that an earlier call created without all cross-references, each with the missing ones."""

@@ -81,6 +81,8 @@ WRITES = {
     "update": lambda client, tags: client.data_object.update(changed(client, tags)),
     "batch": lambda client, tags: add(client, Article(tags=tags)),
     "batch of dicts": lambda client, tags: add(client, {"tags": tags}, Article),
+    "new class": lambda client, tags: client.data_object.create({"tags": tags}, "Article"),
+    "new class in a batch": lambda client, tags: add(client, {"tags": tags}, "Article"),
     "cached class": lambda client, tags: after_a_look_up(client).data_object.create({"Tags": tags}, "Article"),
     "cached class in a batch": lambda client, tags: add(after_a_look_up(client), {"tags": tags}, "Article"),
 }
@@ -247,7 +249,8 @@ def test_asyncio_warns_too():
 def test_local_mode_warns_about_a_search_that_a_server_could_get_wrong(count):
     client = library()
     client.batch.import_objects([{"sku": f"A-{number}"} for number in range(count)], "Article")
-    blank = client.data_object.create({"sku": ""}, "Article")  # the client does not know this class
+    with pytest.warns(UserWarning, match="blank text"):
+        blank = client.data_object.create({"sku": ""}, "Article")
 
     def search(text):
         with warnings.catch_warnings(record=True, action="always") as caught:
@@ -262,7 +265,8 @@ def test_local_mode_warns_about_a_search_that_a_server_could_get_wrong(count):
 
 def test_local_mode_warns_about_a_filter_that_has_only_the_keyword_index():
     client = library(indexFilterable=False)
-    client.data_object.create({"tags": ["sea", ""]}, "Article")
+    with pytest.warns(UserWarning, match=BLANK):
+        client.data_object.create({"tags": ["sea", ""]}, "Article")
     query = client.query.get("Article", ["tags"])
 
     with pytest.warns(ProductionWarning, match=BLANK):

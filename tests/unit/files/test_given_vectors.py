@@ -150,8 +150,20 @@ SHUFFLED = FRAME.iloc[[2, 0, 1]]
         (FRAME.set_index("title"), SERIES.set_axis(list("cab"))),
         (FRAME, SERIES.set_axis(pd.Index(list("cab"), name="title"))),
         (FRAME.set_axis([1, 3, 5]), SERIES.set_axis([1, 3, 4])),
+        (FRAME.set_axis([7, 0, 4]), SERIES),
+        (SHUFFLED.set_index("title"), SERIES),
     ],
-    ids=["shuffled rows", "dataframe", "named", "reversed vectors", "keys", "keys in a column", "another filter"],
+    ids=[
+        "shuffled rows",
+        "dataframe",
+        "named",
+        "reversed vectors",
+        "keys",
+        "keys in a column",
+        "another filter",
+        "filtered and shuffled",
+        "shuffled keys",
+    ],
 )
 def test_vectors_with_another_index_warn_before_any_write(books, frame, vector):
     with pytest.raises(UserWarning, match="has another index than the rows"):
@@ -193,13 +205,9 @@ def test_the_warning_about_the_index_points_to_the_call_with_asyncio():
     [
         (SHUFFLED, SERIES.iloc[[2, 0, 1]]),
         (FRAME.set_axis(pd.Index([0, 1, 2], dtype="Int64")), SERIES),
-        (FRAME.set_axis([0, 4, 7]), SERIES),
-        (FRAME.set_axis([0, 1, 0]), SERIES),
-        (FRAME.set_index("title"), SERIES),
-        (FRAME, SERIES.set_axis([0, 4, 7])),
         (FRAME, SERIES.set_axis(FRAME["title"])),
     ],
-    ids=["same index", "same labels", "filtered", "concatenated", "keys", "filtered and reset", "keys in a column"],
+    ids=["same index", "same labels", "keys in a column"],
 )
 def test_vectors_that_are_evidently_in_the_order_of_the_rows_do_not_warn(books, frame, series):
     assert books.load(frame, vector=series).stored == 3

@@ -119,27 +119,16 @@ def _has_index(value: object) -> bool:
 
 
 def _is_in_order(index: Any, rows: Any) -> bool:
-    """Return True if vectors with this pandas index are evidently meant for the rows at the same positions."""
+    """Return True if a pandas index has the labels of the rows in their order: their index, or a column of its name."""
     if _has_same_labels(index, rows.index):
         return True
-    if index.name is not None and index.name in list(getattr(rows, "columns", ())):  # indexed by a column of the rows
-        return _has_same_labels(index, rows[[index.name]].set_index(index.name).index)
-    if set(index) == set(rows.index):  # one of the two was sorted or shuffled
-        return False
-    if _counts_from_zero(index):  # a new series for rows that were filtered, concatenated or indexed by a key
-        return True
-    # The rows got a new index after a filter, and the vectors have kept the old one.
-    return _counts_from_zero(rows.index) and index.dtype.kind == "i" and bool(index.is_monotonic_increasing)
+    is_column = index.name is not None and index.name in list(getattr(rows, "columns", ()))
+    return is_column and _has_same_labels(index, rows[[index.name]].set_index(index.name).index)
 
 
 def _has_same_labels(index: Any, other: Any) -> bool:
     """Return True if two pandas indexes have the same labels in the same order, whatever their data types are."""
     return bool(index.equals(other) or index.astype(object).equals(other.astype(object)))
-
-
-def _counts_from_zero(index: Any) -> bool:
-    """Return True if a pandas index has the default labels 0, 1, 2 and so on."""
-    return index.dtype.kind == "i" and not index.hasnans and list(index) == list(range(len(index)))
 
 
 def has_token_vectors(value: Any) -> bool:
