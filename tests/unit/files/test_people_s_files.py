@@ -4,6 +4,7 @@ import codecs
 import gzip
 import json
 import logging
+import warnings
 
 import pandas as pd
 import pytest
@@ -129,6 +130,41 @@ def test_values_as_databases_and_pandas_write_them(stored):
         {"title": "b"},
         {"isSold": True, "printedAt": "2024-03-25T00:00:00Z"},
     ]
+
+
+@pytest.mark.parametrize("action", ["always", "error"])
+@pytest.mark.parametrize("class_name", ["Book", "Novel"])
+@pytest.mark.parametrize(
+    ("cell", "topics"),
+    [
+        (r"['Europe\/Oslo' 'C:\dir']", ["Europe\\/Oslo", "C:\\dir"]),
+        (r"['a\\/b', 'it\'s\n\u00e9\N{EN DASH}\x41\101']", ["a\\/b", "it's\n\u00e9\N{EN DASH}AA"]),
+        (r"['\777', '\8', r'\d\777']", ["\u01ff", "\\8", "\\d\\777"]),
+    ],
+)
+def test_backslashes_in_a_list_are_read_as_python_reads_them(cell, topics, class_name, action, stored):
+    with warnings.catch_warnings(record=True, action=action) as caught:
+        rows = stored("books.csv", f'title,topics\nWaves,"{cell}"\n', class_name, detect_types=True)
+
+    assert (rows, caught) == ([{"title": "Waves", "topics": topics}], [])
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        r"[{zone:'Europe\/Oslo'}]",
+        r"[b'\u00e9\777']",
+        r"[f'\{1if 2 else 3}']",
+        "[1 . or 2]",
+        "[{[1]}]",
+        "['by the\nsea']",
+    ],
+)
+def test_a_cell_that_only_resembles_a_list_stays_text(cell, stored):
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        rows = stored("notes.csv", f'title,note\nWaves,"{cell}"\n', "Novel", detect_types=True)
+
+    assert (rows, caught) == ([{"title": "Waves", "note": cell}], [])
 
 
 def test_null_in_a_column_of_texts(stored, caplog):

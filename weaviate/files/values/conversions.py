@@ -5,13 +5,10 @@ Strings are parsed in the formats that databases, spreadsheets and pandas write.
 
 from __future__ import annotations
 
-import ast
 import math
 import re
 from dataclasses import dataclass, replace
 from functools import partial
-from io import StringIO
-from tokenize import NAME, NUMBER, STRING, TokenError, generate_tokens
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 import orjson
@@ -30,6 +27,7 @@ from weaviate.files.values.cell_formats import (
     read_float,
     read_int,
 )
+from weaviate.files.values.python_literals import read_literal
 from weaviate.files.values.type_inference import ValueType
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
@@ -271,26 +269,8 @@ def read_structure(cell: str) -> Any:
             return [float(number) for number in text[1:-1].split()]
         if not text.startswith(("[", "{", "(")):
             raise
-        value = ast.literal_eval(_with_commas(text))
+        value = read_literal(text)
         return list(cast("tuple[Any, ...]", value)) if isinstance(value, tuple) else value
-
-
-def _with_commas(text: str) -> str:
-    """Insert the commas that numpy omits between array items. Otherwise, Python would concatenate adjacent strings."""
-    parts: list[str] = []
-    follows_item = False
-    try:
-        for token in generate_tokens(StringIO(f"({text})").readline):
-            if not token.string.strip():  # a line end
-                continue
-            is_item = token.type in {NAME, NUMBER, STRING}
-            if follows_item and (is_item or token.string in {"[", "{", "-", "..."}):
-                parts.append(",")
-            parts.append(token.string)
-            follows_item = is_item or token.string in {"]", "}"}
-    except TokenError:
-        raise ValueError(text) from None
-    return "".join(parts).strip()
 
 
 def named_vectors(value: Any) -> JsonObject:
