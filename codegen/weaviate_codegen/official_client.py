@@ -7,6 +7,7 @@ import zipfile
 from pathlib import Path, PurePosixPath
 
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.output import parse_module
 
 _MAIN_MODULE = "weaviate_pb2.py"
 
@@ -22,7 +23,9 @@ def descriptors_in(path: Path) -> list[bytes]:
         modules = _modules(path)
         # The client has the same definitions once for each version of protobuf.
         main = max((name for name in modules if name.name == _MAIN_MODULE), default=None)
-        trees = [ast.parse(source) for name, source in sorted(modules.items()) if main and name.parent == main.parent]
+        trees = [
+            parse_module(source) for name, source in sorted(modules.items()) if main and name.parent == main.parent
+        ]
     except (OSError, SyntaxError, ValueError, zipfile.BadZipFile) as error:
         raise CodegenError(f"cannot read weaviate-client: {error}", path) from error
     found = [data for tree in trees for node in ast.walk(tree) if (data := _descriptor(node))]

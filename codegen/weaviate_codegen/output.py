@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import warnings
 from contextlib import contextmanager
 from dataclasses import dataclass
 from importlib import metadata
@@ -67,6 +68,12 @@ def read_source(path: Path) -> bytes:
     return path.read_bytes().replace(b"\r\n", b"\n")
 
 
+def parse_module(source: str | bytes) -> ast.Module:
+    """Parse a module that others may have written or edited, without Python's warnings about its style."""
+    with warnings.catch_warnings(action="ignore"):  # safe, because the generator has only one thread
+        return ast.parse(source)
+
+
 def compare(folder: Path, files: Mapping[str, bytes]) -> Difference:
     """Compare a folder with the files that it should have."""
     found = read_tree(folder)
@@ -103,7 +110,7 @@ def _code(source: bytes) -> str:
     It ignores comments, docstrings, and underscores in the names of functions and imported modules.
     """
     try:
-        tree = ast.parse(source)
+        tree = parse_module(source)
     except (SyntaxError, ValueError):
         return ""
     for node in ast.walk(tree):

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from weaviate_codegen.classes.class_settings import settings_differences, stored_name
+from weaviate_codegen.output import parse_module
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -97,7 +98,7 @@ def differences(old: str, new: str) -> list[str]:
 
 def _public_classes(text: str) -> dict[str, _Declared]:
     try:
-        classes = [node for node in ast.parse(text).body if isinstance(node, ast.ClassDef)]
+        classes = [node for node in parse_module(text).body if isinstance(node, ast.ClassDef)]
         bodies = {node.name: node.body for node in classes}
         bases = {node.name: node.bases[0] for node in classes if node.bases}
         found = {name: _Declared(f"_{name}Properties" not in bodies) for name in bodies if not name.startswith("_")}

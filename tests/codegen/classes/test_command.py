@@ -299,6 +299,15 @@ def test_check_accepts_other_methods_and_comments(generate, out, capsys):
     assert capsys.readouterr().out == ""
 
 
+def test_check_reads_a_module_that_python_warns_of(generate, out, capsys):
+    schema = {"classes": [class_of(("a", "text"))]}
+    generate(schema)
+    out.write_text(out.read_text() + 'DIGITS = "\\d+"\n')
+
+    assert generate(schema, "--check") == 0
+    assert capsys.readouterr().out == ""
+
+
 INTROSPECTION = {"data": {"__schema": {"types": [{"name": "GetObjectsObj", "fields": [{"name": "Thing"}]}]}}}
 
 

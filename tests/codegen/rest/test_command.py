@@ -84,7 +84,7 @@ def test_check_accepts_a_package_of_another_version(spec, out, capsys):
     rest("--spec", source, "--out", out)
     (out / "types.py").write_text('"""What this version did not have."""\n', encoding="utf-8")
     for module in out.glob("facade/*.py"):
-        module.write_text(module.read_text("utf-8").replace('"""', '"""Another text. ', 1), encoding="utf-8")
+        module.write_text(module.read_text("utf-8").replace('"""', r'"""Another\/text. ', 1), encoding="utf-8")
     capsys.readouterr()
 
     assert rest("--spec", source, "--out", out, "--check") == 0
