@@ -61,6 +61,25 @@ jobs:
       - run: scripts/test
       - run: scripts/test --long
 
+  short: # the job above runs the short part on the oldest and the newest Python
+    name: Short part on Linux, Python ${{ matrix.python }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.12", "3.13"]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+          cache: pip
+          cache-dependency-path: scripts/requirements/*.txt
+      - run: scripts/test
+
   unit:
     name: Unit tests on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}

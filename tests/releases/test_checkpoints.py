@@ -16,7 +16,7 @@ from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
 
-COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168"}
+COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168", "0.7.0": "1ee997f2"}
 PROGRAM = """
 import sys
 from itertools import count
@@ -66,6 +66,11 @@ def in_format_2(tmp_path_factory):
     return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.4.0", 3)
 
 
+@pytest.fixture(scope="module")
+def of_0_7_0(tmp_path_factory):
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.7.0", 1)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -75,7 +80,7 @@ def objects(client, name="Article", tenant=None):
     return {item["id"]: (item["properties"], item.get("vector")) for item in items}
 
 
-@pytest.mark.parametrize(("fixture", "least"), [("interrupted", 50), ("in_format_2", 25)])
+@pytest.mark.parametrize(("fixture", "least"), [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50)])
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
     files = sorted(request.getfixturevalue(fixture).glob("*.db"))
     assert len(files) > least
