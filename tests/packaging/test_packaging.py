@@ -6,11 +6,13 @@ import json
 import re
 import subprocess
 import sys
+import tomllib
 import zipfile
 from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
+from ruamel.yaml import YAML
 
 from tests import architecture
 from tests.unit.test_architecture import source_folders
@@ -137,6 +139,16 @@ def test_the_commands_and_the_plugin(metadata):
         "weaviate-codegen": "weaviate_codegen.cli:main",
     }
     assert dict(entries["pytest11"]) == {"weaviate": "weaviate.pytest_plugin"}
+
+
+def test_the_workflow_runs_the_short_part_once_on_every_supported_python():
+    classifiers = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["classifiers"]
+    supported = [each.split()[-1] for each in classifiers if each.startswith("Programming Language :: Python")]
+
+    jobs = YAML(typ="safe").load(ROOT / ".github" / "workflows" / "test.yml")["jobs"].values()
+    with_short_part = [job for job in jobs if {"run": "scripts/test"} in job["steps"]]
+
+    assert sorted(python for job in with_short_part for python in job["strategy"]["matrix"]["python"]) == supported
 
 
 # Pins
