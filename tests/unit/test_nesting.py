@@ -13,10 +13,10 @@ def deep_filter(depth):
     return where
 
 
-def deep_object(depth):
+def deep_object(depth, wrap=lambda item: item):
     item = 1
     for _ in range(depth):
-        item = {"a": item}
+        item = {"a": wrap(item)}
     return item
 
 
@@ -45,7 +45,7 @@ def test_a_deep_filter(client, use, depth):
         use(client, deep_filter(depth))
 
 
-@pytest.mark.parametrize("depth", [260, 3000])
+@pytest.mark.parametrize("depth", [126, 252, 260, 3000])
 def test_a_deep_object(client, depth):
     with pytest.raises((UnexpectedStatusCodeException, ValueError), match="nested too deeply"):
         client.data_object.create(deep_object(depth), "Deep")
@@ -53,3 +53,21 @@ def test_a_deep_object(client, depth):
         client.batch.import_objects([deep_object(depth), {"title": "Tides"}], "Deep")
 
     assert [item["properties"] for item in client.data_object.iterate("Deep")] == [{"title": "Tides"}]
+    assert [item["name"] for item in client.schema.get()["classes"][0]["properties"]] == ["title"]
+
+
+def test_deep_lists_fail_only_their_own_object(client):
+    lists = []
+    for _ in range(252):
+        lists = [lists]
+
+    with pytest.warns(UserWarning, match="1 of 2 objects were not stored.*nested too deeply"):
+        client.batch.import_objects([{"a": lists}, {"title": "Tides"}], "Deep")
+
+
+@pytest.mark.parametrize("item", [deep_object(125), deep_object(125, lambda item: [item])], ids=["objects", "lists"])
+def test_the_deepest_object_that_is_stored_can_be_read_with_its_class(client, item):
+    client.batch.import_objects([item], "Deep")
+
+    assert [found["properties"] for found in client.data_object.iterate("Deep")] == [item]
+    assert [found["class"] for found in client.schema.get()["classes"]] == ["Deep"]

@@ -6,7 +6,7 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import is_reference
-from weaviate.local.exchange import Refusal, depth_refused, invalid
+from weaviate.local.exchange import DepthRefusal, Refusal, depth_refused, invalid
 from weaviate.local.json_values import UUID, excerpt, mapping, parse_uuid
 from weaviate.local.objects.beacons import holds, parse, require_target
 from weaviate.local.objects.property_values import convert_value, parse_date
@@ -33,6 +33,10 @@ if TYPE_CHECKING:
 
 
 Body = dict[str, Any]
+
+_CONTAINERS = (dict, list)
+_MOST_LEVELS = 125
+"""orjson writes 254 levels, and a class needs two for each of an object. Python's own limit depends on its version."""
 
 
 def check_id(id: str | None) -> str:
@@ -70,10 +74,11 @@ def prepare(server: ServerState, body: Body, *, may_create: bool = True) -> Draf
 
 def _prepare(server: ServerState, body: Body, *, may_create: bool) -> Draft:
     store = server.store
+    given = body.get("properties")
+    _check_depth(given)
     name = class_of(body, store)
     if not name:
         raise Refusal("the object has no class")
-    given = body.get("properties")
     try:
         collection = ensure(server, name, given if is_object(given) else {}, may_create=may_create)
     except Refusal as refusal:
@@ -83,6 +88,26 @@ def _prepare(server: ServerState, body: Body, *, may_create: bool) -> Draft:
         create_tenants(store, collection, [tenant])
     vectors = convert_vectors(body, collection)
     return Draft(collection, convert_properties(body, collection, store), vectors)
+
+
+def _check_depth(properties: Any) -> None:
+    """Raise `DepthRefusal` if no response could hold an object's properties, or the class that auto-schema makes.
+
+    A list of objects is one level, as it is in a class definition.
+    """
+    level = [properties]
+    for _ in range(_MOST_LEVELS):
+        deeper: list[Any] = []
+        for value in level:
+            for field in value.values() if is_object(value) else [value]:
+                if field.__class__ is dict:
+                    deeper.append(field)
+                elif field.__class__ is list:
+                    deeper += [item for item in field if item.__class__ in _CONTAINERS]
+        if not deeper:
+            return
+        level = deeper
+    raise DepthRefusal
 
 
 def create_tenants(store: Store, collection: Collection, names: Iterable[str]) -> None:
