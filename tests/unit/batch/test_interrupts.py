@@ -55,6 +55,7 @@ def interrupt(action, number, module=queue_module):
         return step
 
     before = sys.gettrace()
+    sys._getframe().f_trace_opcodes = True  # Python 3.12 traces instructions only if a frame asks before `settrace`
     sys.settrace(trace)
     try:
         action()
