@@ -157,6 +157,8 @@ def test_backslashes_in_a_list_are_read_as_python_reads_them(cell, topics, class
         r"[f'\{1if 2 else 3}']",
         "[1 . or 2]",
         "[{[1]}]",
+        "[01, 02]",
+        "[10-20, 30-40]",
         "['by the\nsea']",
     ],
 )

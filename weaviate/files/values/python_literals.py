@@ -31,12 +31,16 @@ def _with_commas(text: str) -> str:
     """Insert the commas that numpy omits between array items. Otherwise, Python would concatenate adjacent strings."""
     parts: list[str] = []
     follows_item = False
+    end_of_number: tuple[int, int] | None = None
     lines = StringIO(f"({text})", newline=None)  # the parser ends a line at a carriage return too
     for token in generate_tokens(lines.readline):
         if not token.string.strip():  # a line end
             continue
         if not _may_be_in_literal(token):
             raise ValueError(text)
+        if token.start == end_of_number and (token.type == NUMBER or token.string == "-"):
+            raise ValueError(text)  # `10-20` is not two numbers, and neither is `01`, which Python 3.11 splits
+        end_of_number = token.end if token.type == NUMBER else None
         is_item = token.type in {NAME, NUMBER, STRING}
         if follows_item and (is_item or token.string in {"[", "{", "-", "..."}):
             parts.append(",")
