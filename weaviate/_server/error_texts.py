@@ -279,13 +279,18 @@ def lower_limit(refused: int, error: object) -> int | None:
     The result is the maximum that the error names. The REST API and servers before 1.39 don't name their maximum, so
     the limit is halved for them. The maximum is not cached, because a stale maximum would cut results off.
     """
-    found = re.search(r"(?s)query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", str(error))
-    if found is None:
+    if "query maximum results exceeded" not in str(error):
         return None
-    named_maximum = found[1]
-    if named_maximum and int(named_maximum) < refused:
-        return int(named_maximum) or None
+    maximum = maximum_results(error)
+    if maximum is not None and maximum < refused:
+        return maximum or None
     return refused // 2 or None
+
+
+def maximum_results(error: object) -> int | None:
+    """Return the server's QUERY_MAXIMUM_RESULTS if an error names it, and otherwise None."""
+    found = re.search(r"(?s)query maximum results exceeded.*QUERY_MAXIMUM_RESULTS '(\d+)'", str(error))
+    return int(found[1]) if found else None
 
 
 # Providers, and nodes that start or stop

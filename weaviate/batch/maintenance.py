@@ -5,16 +5,15 @@ from __future__ import annotations
 import logging
 import math
 import time
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
-from weaviate._core.definitions import omit, replication_factor, section
+from weaviate._core.definitions import has_several_shards, omit, replication_factor, section
 from weaviate._core.hints import with_advice
 from weaviate._core.uuids import uuid_text
-from weaviate._server.catalog import find_class, read_nodes
+from weaviate._server.catalog import read_nodes
 from weaviate._server.error_texts import has_no_delete_reply, lacks_resources
 from weaviate._server.patience import Patience, may_be_stored, may_pass
 from weaviate._server.schema_calls import list_shards
@@ -22,7 +21,13 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause
-from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
+from weaviate.connect.message_api import (
+    MessagesUnavailableError,
+    RefusedCall,
+    ReplyTooLargeError,
+    call,
+    may_have_stored,
+)
 from weaviate.connect.operations import decode_object, expect, unexpected_status
 from weaviate.connect.retry import will_pass
 from weaviate.exceptions import (
@@ -48,6 +53,9 @@ POLL_SECONDS = 0.25
 _BUSY = frozenset({"INDEXING", "LOADING"})
 _CONTEXT = "Delete in batch"
 _LOG = logging.getLogger("weaviate")
+
+_NO_TIME: JsonObject = {"deletionTimeUnixMilli": -62_135_596_800_000}
+"""The timestamp in the response to a dry run: the year 1."""
 
 _FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
 """The reply entry that represents a failed shard when the server gives no reason."""
@@ -98,7 +106,7 @@ class Deletion:
                 return answer
         if dry_run:
             right, _ = yield from given._with_workarounds()
-            preview = yield from right._request(dry_run=True)
+            preview = yield from right._dry_run()
             return given._with_original_filter(preview, right)
         if repeat:
             return (yield from given.repeated())
@@ -111,7 +119,7 @@ class Deletion:
             answer = yield from right._send()
             return self._with_original_filter(answer, right)
         # A provisional filter could wrongly match an object that is written later, so restrict it to known uuids.
-        preview = yield from replace(right, output="verbose")._request(dry_run=True)
+        preview = yield from replace(right, output="verbose")._dry_run()
         uuids = [item["id"] for item in _objects(preview) if item.get("id")]
         checked, _ = yield from self._with_workarounds(among=uuids)
         answer = yield from checked._send()
@@ -129,7 +137,7 @@ class Deletion:
         patience = Patience(self.connection, "the deletion", needs_response=not repeat, retries_timeouts=True)
         # This request matches no object. It returns the server's limit, and raises for an unknown class or tenant.
         nothing = replace(self, where=no_object())
-        answer = yield from patience.retry_flow(partial(nothing._request, dry_run=dry_run), self.class_name)
+        answer = yield from patience.retry_flow(partial(nothing._empty_answer, dry_run=dry_run), self.class_name)
         targets = WriteTargets(
             self.connection,
             self.class_name,
@@ -157,6 +165,13 @@ class Deletion:
         results = section(answer, "results") | totals | {"objects": objects or None}
         return self._with_original_filter(answer | {"results": results}, nothing)
 
+    def _empty_answer(self, *, dry_run: bool) -> Flow[JsonObject]:
+        """Return the response for a filter that matches no object."""
+        if self._may_avoid_leader:
+            preview = yield from self._dry_run()
+            return preview if dry_run else preview | _now() | {"dryRun": False}
+        return (yield from self._request(dry_run=dry_run))
+
     def _delete_page(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
         """Delete one page of exact matches, with retries. The counts include what a failed attempt has deleted."""
         from weaviate._query.conditions import by_uuids
@@ -173,7 +188,7 @@ class Deletion:
             return answer
         # An object that no longer matched was either deleted, or changed by another program.
         remaining = replace(self, where=rest_where(by_uuids(uuids)), output="verbose")
-        left = yield from targets.patience.retry_flow(partial(remaining._request, dry_run=True), self.class_name)
+        left = yield from targets.patience.retry_flow(remaining._dry_run, self.class_name)
         number = max(0, len(uuids) - _count(left, "matches") - _count(answer, "successful"))
         listed = {item.get("id") for item in _objects(answer) + _objects(left)}
         deleted = [{"id": uuid, "status": "SUCCESS"} for uuid in uuids if uuid not in listed]
@@ -196,7 +211,7 @@ class Deletion:
         else:
             deletion, _ = yield from replace(self, where=wider, warns=False)._with_workarounds(among=uuids)
         if dry_run:
-            return (yield from deletion._request(dry_run=True))
+            return (yield from deletion._dry_run())
         return (yield from deletion._send())
 
     def _with_workarounds(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
@@ -218,7 +233,7 @@ class Deletion:
             raise
         deletion = self if right.where is where else replace(self, where=rest_where(right.where))
         if right.warning:
-            yield from deletion._request(dry_run=True)  # an invalid filter raises here, before the warning
+            yield from deletion._dry_run()  # an invalid filter raises here, before the warning
             warn_caller(right.warning, UserWarning)
         return deletion, right.is_provisional
 
@@ -275,23 +290,111 @@ class Deletion:
         results = self._results(reply)
         if reply["matches"] > reply["successful"] and not reply["failed"]:  # only then does a reply show the limit
             results["limit"] = reply["successful"]
-        if not dry_run:
-            return results
+        return self._as_dry_run(results) if dry_run else results
+
+    def _as_dry_run(self, results: JsonObject) -> JsonObject:
+        """Convert the `results` of a dry run by message, in which matches count as successful, to those of REST."""
         listed = [omit(item, "errors") | {"status": "DRYRUN"} for item in _objects({"results": results})]
         shown = listed if self.output == "verbose" else []
         return results | {"successful": 0, "failed": 0, "objects": shown or None}
 
+    @property
+    def _may_avoid_leader(self) -> bool:
+        from weaviate.data.dry_runs import may_avoid_leader
+
+        return may_avoid_leader(self.connection)
+
+    def _dry_run(self) -> Flow[JsonObject]:
+        """Send the deletion as a dry run without rewriting its filter, if possible without the leader of a cluster."""
+        from weaviate.data.dry_runs import class_on_node
+
+        definition = (yield from class_on_node(self.class_name)) if self._may_avoid_leader else None
+        fallback, frame = yield from self._frame_for_message(definition)
+        if frame is not None:
+            fallback, preview = yield from self._dry_run_by_message(frame)
+            if preview is not None:
+                return preview
+        preview = yield from self._request(dry_run=True)
+        fallback.report_success(self.connection.apis)
+        return preview
+
+    def _frame_for_message(self, definition: JsonObject | None) -> Flow[tuple[Fallback, JsonObject | None]]:
+        """Return a `Fallback`, and the parts of a REST response that the reply to a message lacks.
+
+        They are None if the REST API might answer differently, for example with an error for the filter.
+        """
+        from weaviate.data.dry_runs import deletion_limit, fits_class
+
+        if not (definition and self._may_avoid_leader):
+            return Fallback(), None
+        if not (yield from fits_class(_without_array_keys(self.where), definition)):
+            return Fallback(), None
+        fallback, limit = yield from deletion_limit(self.connection, self.class_name, self.tenant)
+        if not limit:
+            return fallback, None
+        match = {"class": definition["class"], "where": _as_echoed(self.where)}
+        return fallback, _NO_TIME | {"dryRun": True, "match": match, "output": self.output, "results": {"limit": limit}}
+
+    def _dry_run_by_message(self, frame: JsonObject) -> Flow[tuple[Fallback, JsonObject | None]]:
+        """Return a `Fallback`, and the response of a dry run, or None if the REST API must answer."""
+        from weaviate.data.dry_runs import try_dry_run
+
+        message = self._message() | {"verbose": self.output == "verbose"}
+        fallback, reply = yield from try_dry_run(self.connection, message)
+        if reply is None or reply["successful"] != min(reply["matches"], _count(frame, "limit")):
+            return fallback, None  # a shard has failed, or the cached limit is stale
+        return fallback, frame | {"results": frame["results"] | self._as_dry_run(self._results(reply))}
+
     def _send(self) -> Flow[JsonObject]:
         """Send the deletion without rewriting its filter.
 
-        If `_should_use_message` chooses the message API, the server's clock sets the timestamp. Otherwise, or if the
-        message fails, the REST API is used.
+        The message API comes first, because it uses the server's clock and needs no leader. If it can't stand in for
+        the REST API, that API checks the filter with a dry run, or deletes the objects itself if no clock matters.
         """
-        if not (yield from self._should_use_message()):
+        from weaviate.data.dry_runs import class_on_node
+
+        apis = self.connection.apis
+        if not apis.has_messages or not self.connection.repairs:
             return (yield from self._request())
-        # Start with a REST dry run. The message API accepts filters that the REST API rejects, its errors have no
-        # HTTP status, and its reply lacks `match` and `limit`.
-        preview = yield from self._request(dry_run=True)
+        needs_class = apis.choice != "search" or self._may_avoid_leader
+        definition = (yield from class_on_node(self.class_name)) if needs_class else None
+        # The timestamp only matters for a class with several replicas. A message is safe if the class can't be read.
+        has_replicas = definition is None or replication_factor(definition) > 1
+        fallback, frame = yield from self._frame_for_message(definition)
+        if frame is not None:
+            if apis.messages_arrive and not (has_replicas or has_several_shards(definition or {})):
+                return (yield from self._send_to_one_shard(frame))
+            fallback, preview = yield from self._dry_run_by_message(frame)
+            if preview is not None:
+                return (yield from self._send_message(preview))
+        if has_replicas or apis.choice == "search":
+            return (yield from self._send_message((yield from self._request(dry_run=True))))
+        answer = yield from self._request()
+        fallback.report_success(apis)
+        return answer
+
+    def _send_to_one_shard(self, frame: JsonObject) -> Flow[JsonObject]:
+        """Send the deletion as a message without a dry run. A single shard that refuses it has deleted nothing."""
+        try:
+            reply = yield from call("BatchDelete", self._message())
+        except MessagesUnavailableError as error:
+            if isinstance(error, ReplyTooLargeError) or may_have_stored(error.response):
+                raise unexpected_status(error.response, _CONTEXT) from None
+            return (yield from self._request())
+        except (RefusedCall, QueryTypeError, QueryValueError, UnexpectedStatusCodeException):
+            return (yield from self._request())
+        results = frame["results"] | self._results(reply)
+        attempted = reply["successful"] + reply["failed"]
+        if 0 < attempted < reply["matches"] or attempted > results["limit"]:  # the cached limit may be stale
+            results["limit"] = attempted
+        return _with_failed_shards(frame | _now() | {"dryRun": False, "results": results})
+
+    def _send_message(self, preview: JsonObject) -> Flow[JsonObject]:
+        """Send the deletion over the message API, or over the REST API if the message fails.
+
+        `preview` is the response of a dry run. It has `match` and `limit`, which a reply lacks, and shows what a
+        message without a reply has deleted.
+        """
         try:
             fallback, reply = yield from Fallback.attempt(self.connection.apis, call("BatchDelete", self._message()))
         except (RefusedCall, QueryTypeError, QueryValueError):
@@ -329,22 +432,6 @@ class Deletion:
                 _LOG.warning("the deletion can't count what a failed request may have deleted: %s", error)
             raise
 
-    def _should_use_message(self) -> Flow[bool]:
-        """Return True if the deletion should be sent over the message API, which uses the server's clock.
-
-        The timestamp only matters for a class with several replicas. Other classes use the REST API, which saves a
-        request, unless the user chose the message API.
-        """
-        apis = self.connection.apis
-        if not apis.has_messages or not self.connection.repairs:
-            return False
-        if apis.choice == "search":
-            return True
-        definition = None
-        with suppress(UnexpectedStatusCodeException):  # a message is safe if the class can't be read
-            definition = yield from find_class(self.class_name, from_leader=False)
-        return definition is None or replication_factor(definition) > 1
-
     def _message(self) -> JsonObject:
         from weaviate.search.filters import deletion_message
 
@@ -363,6 +450,13 @@ def _without_array_keys(where: JsonObject) -> JsonObject:
     if "operands" in where:
         return where | {"operands": [_without_array_keys(operand) for operand in where["operands"]]}
     return {key.removesuffix("Array"): value for key, value in where.items()}
+
+
+def _as_echoed(where: JsonObject) -> JsonObject:
+    """Return a REST filter as a response repeats it, with None for the `path` or `operands` that it lacks."""
+    if "operands" in where:
+        return where | {"operands": [_as_echoed(operand) for operand in where["operands"]], "path": None}
+    return where | {"operands": None}
 
 
 def _now() -> JsonObject:

@@ -19,6 +19,7 @@ from weaviate.connect.message_api import RefusedCall, call
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import will_pass
 from weaviate.connect.transport import Response
+from weaviate.data.dry_runs import fits_class, may_avoid_leader, try_dry_run
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
@@ -134,7 +135,10 @@ class Reconciliation:
 
     def _repair(self, definition: JsonObject, where: JsonObject | None, level: str) -> Flow[None]:
         name, tenant = definition["class"], self._tenant_of(definition)
-        if failed := (yield from repair_replicas(self._connection, name, tenant, where, level)):
+        by_message = may_avoid_leader(self._connection) and (
+            where is None or (yield from fits_class(where, definition))
+        )
+        if failed := (yield from repair_replicas(self._connection, name, tenant, where, level, by_message=by_message)):
             raise ReplicasUnknownError(f"{unrepaired(name, len(failed))}. First: {': '.join(min(failed.items()))}")
 
     def _tenant_of(self, definition: JsonObject) -> str | None:
@@ -148,10 +152,32 @@ class Reconciliation:
 
 
 def matches_on_replicas(
-    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, level: str
+    connection: BaseConnection,
+    name: str,
+    tenant: str | None,
+    where: JsonObject | None,
+    level: str,
+    *,
+    by_message: bool = False,
 ) -> MatchesOnAnyReplica:
-    """Return a reader for the objects that match a validated filter on any replica that is asked at `level`."""
-    return MatchesOnAnyReplica(name, tenant, where, partial(_dry_run, connection, name, tenant, level))
+    """Return a reader for the objects that match a validated filter on any replica that is asked at `level`.
+
+    With `by_message`, the reader starts with the message API, which needs no leader. The filter must fit the class.
+    """
+    dry_run = _dry_run_without_leader if by_message else _dry_run
+    return MatchesOnAnyReplica(name, tenant, where, partial(dry_run, connection, name, tenant, level))
+
+
+def _dry_run_without_leader(
+    connection: BaseConnection, name: str, tenant: str | None, level: str, where: JsonObject
+) -> Flow[JsonObject]:
+    """Find the matches of a filter with a dry run over the message API, or else as `_dry_run` does."""
+    fallback, reply = yield from try_dry_run(connection, deletion_message(name, tenant, level, where))
+    if reply is not None:
+        return _results_of(reply)
+    results = yield from _dry_run(connection, name, tenant, level, where)
+    fallback.report_success(connection.apis)
+    return results
 
 
 def _dry_run(
@@ -168,6 +194,10 @@ def _dry_run(
             raise
         if (reply := (yield from _dry_run_by_message(connection, name, tenant, level, where))) is None:
             raise
+    return _results_of(reply)
+
+
+def _results_of(reply: JsonObject) -> JsonObject:
     listed = [{"id": uuid_text(int.from_bytes(item["uuid"]))} for item in reply["objects"]]
     return {"matches": reply["matches"], "objects": listed}
 
@@ -191,14 +221,22 @@ def _dry_run_by_message(
 
 
 def repair_replicas(
-    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None = None, level: str = "ALL"
+    connection: BaseConnection,
+    name: str,
+    tenant: str | None,
+    where: JsonObject | None = None,
+    level: str = "ALL",
+    *,
+    by_message: bool = False,
 ) -> Flow[dict[str, str]]:
     """Update the replicas to the newest version of each object that matches a validated filter.
 
-    Returns a dict from uuid to reason for the objects that could not be repaired.
+    Returns a dict from uuid to reason for the objects that could not be repaired. `matches_on_replicas` explains
+    `by_message`.
     """
     failed: dict[str, str] = {}
-    queries, matches = QueryApi(connection), matches_on_replicas(connection, name, tenant, where, level)
+    queries = QueryApi(connection)
+    matches = matches_on_replicas(connection, name, tenant, where, level, by_message=by_message)
     while (part := (yield from matches.next_part())) is not None:
         if not all(part.uuids):
             raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")

@@ -90,6 +90,14 @@ class Asked:
         return self.is_one_of("BatchObjects|(POST|DELETE) /batch/objects|PATCH .*")
 
     @property
+    def needs_all_replicas(self):
+        """True for a count of all objects. With any other argument than a tenant, a node counts on one replica."""
+        if self.kind == "POST /graphql":
+            return re.search(r"Aggregate\W+\w+(\(tenant: *\S+\))?\s*{\s*meta", self.body["query"]) is not None
+        given = {name for name, value in self.body.items() if value}
+        return self.kind == "Aggregate" and given <= {"collection", "objectsCount", "tenant"}
+
+    @property
     def is_write(self):
         return self.is_one_of(WRITES) and not self.body.get("dryRun")
 
@@ -103,6 +111,8 @@ NODES, READY = "GET /nodes.*", "GET /.well-known/ready"
 
 class Node(LocalTransport):
     """The node that a client talks to. Its local server has what the majority of the replicas have."""
+
+    only_forwards = True
 
     def __init__(self, conditions, *, has_replicas, restarts_at):
         super().__init__(vectorizer=self._embed)
@@ -205,6 +215,8 @@ class Node(LocalTransport):
 
 
 class AsyncNode:
+    only_forwards = True
+
     def __init__(self, node):
         self._node = node
 
