@@ -4,7 +4,8 @@
 
 All calls start in the first second after a follower or the leader was killed or frozen, before the cluster has noticed
 it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
-twice the time of the second, plus a second. Every job must finish, and reads of one replica must not wait at all.
+twice the time of the second, plus a second. Every job must finish. Reads of one replica must not wait at all.
+Deletions need the leader with `repairs=False`, so their second call is a bare message, as weaviate-client 4 sends it.
 
 `failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
 the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
@@ -20,14 +21,16 @@ import threading
 import time
 import warnings
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from typing import NamedTuple
 from uuid import UUID
 
 import weaviate
 from tests.server.three_nodes import NODES, ThreeNodes
+from weaviate.connect import message_api
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.search.filters import deletion_message
 
 LEVEL = {"consistency_level": "QUORUM"}
 CURRENT, DOWN, STALE = range(3)
@@ -240,6 +243,7 @@ READS = {
     "filter with an offset": lambda c, name: data_of(get(c, name).with_where(TIDE).with_offset(2)),
     "filter without a match": lambda c, name: data_of(get(c, name).with_where(up_to(0))),
     "negated count": negated_count,
+    "raw count": lambda c, name: c.query.raw(f"{{ Aggregate {{ {name} {{ meta {{ count }} }} }} }}")["data"],
     "iterate": lambda c, name: [*c.data_object.iterate(name, include=["vector"])],
     "iterate with a filter": lambda c, name: [*c.data_object.iterate(name, where=up_to(5))],
     "iterate some properties": lambda c, name: [*c.data_object.iterate(name, properties=["word"])],
@@ -248,13 +252,21 @@ READS = {
 }
 """The calls that need only the node that they talk to."""
 
+COUNTS = ("aggregate.over_all", "raw count")
+"""The calls that wait a minute for the lost node with `repairs=False`, so their second call counts on one replica."""
+
 JOBS_WITH_PROGRESS = {
     "export with progress": lambda c, name, progress: c.data_object.export(name, progress=progress).to_dicts(),
     "update of all objects": lambda c, name, progress: c.batch.update_objects(
         name, {"word": "gull"}, all_objects=True, progress=progress
     ),
 }
-MORE_JOBS = {"exact delete": lambda c, name: c.batch.delete_objects(name, TIDE, exact=True, all=True)}
+MORE_JOBS = {
+    "exact delete": lambda c, name: c.batch.delete_objects(name, TIDE, exact=True, all=True),
+    "verbose delete": lambda c, name: c.batch.delete_objects(name, up_to(2), "verbose"),
+    "dry run": lambda c, name: c.batch.delete_objects(name, up_to(2), dry_run=True),
+}
+DELETIONS = ("data.delete_many", "data.delete_many in a loop", *MORE_JOBS)
 WRITES = [call for call, (_, expected) in (CALLS | JOBS).items() if isinstance(expected, dict)]
 OWN_CLASSES = {call: f"Call{number}" for number, call in enumerate([*WRITES, *MORE_JOBS, "update of all objects"])}
 
@@ -271,9 +283,20 @@ class Timing(NamedTuple):
 def _timed_calls(*, repairs):
     """Return a function for each call, which takes a client and the name of a class."""
     checked = {call: make for call, (make, _) in (CALLS | JOBS).items()}
-    del checked["aggregate.over_all"]  # this plain request asks all replicas, and waits a minute
     with_progress = {call: partial(make, progress=repairs) for call, make in JOBS_WITH_PROGRESS.items()}
-    return READS | with_progress | checked | MORE_JOBS
+    calls = READS | with_progress | checked | MORE_JOBS
+    if repairs:
+        return calls
+    return calls | dict.fromkeys(COUNTS, _count_on_one_replica) | dict.fromkeys(DELETIONS, _delete_by_message)
+
+
+def _count_on_one_replica(client, name):
+    return data_of(client.query.aggregate(name).with_meta_count().with_limit(1))
+
+
+def _delete_by_message(client, name):
+    with suppress(message_api.RefusedCall):
+        client._connection.run(message_api.call("BatchDelete", deletion_message(name, None, "QUORUM", up_to(1))))
 
 
 def _timed(make, client, name, may_start):
@@ -341,9 +364,11 @@ def _reset_objects(cluster):
 
 
 def _slow_or_failed(call, default, plain):
-    """Return what is wrong with the timings of a call, or "". A single call may fail if it needs the lost node."""
-    if default.error and call not in CALLS:
+    """Return what is wrong with the timings of a call, or "". Most single calls may fail if they need the node."""
+    if default.error and (call not in CALLS or call in {*COUNTS, *DELETIONS}):
         return repr(default.error)
+    if call in {*COUNTS, *DELETIONS}:  # a count first waits for all replicas, and an exact delete compares them
+        return "waits for the lost node" if default.seconds > plain.seconds + SLOW else ""
     if default.seconds > 2 * plain.seconds + 1:
         return "much slower than with repairs=False"
     return "waits for the lost node" if call in READS and default.seconds > SLOW else ""

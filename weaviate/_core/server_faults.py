@@ -165,7 +165,8 @@ GEO_AFTER_LOAD = Fault(
 )
 GEO_LIMIT = Fault(
     f"finds at most the {GEO_MATCHES} nearest objects of each shard with a geo filter on '{{}}', so some may be"
-    " missing. Use smaller areas, or filter by latitude and longitude as two numbers."
+    " missing. Objects that a batch has deleted count toward that limit. Filter by latitude and longitude as two"
+    " numbers, or use smaller areas if you have deleted none."
 )
 GEO_AFTER_DELETES = Fault(
     "can lose objects from the geo index of '{}' after others were deleted. Filter by latitude and longitude as two"
@@ -255,6 +256,10 @@ EXPIRED_NEIGHBORS = Fault(
 
 # Aggregates
 
+COUNT_OF_ALL_REPLICAS = Fault(
+    "asks all replicas for a count of all objects, and waits a minute for a node that has just stopped. Add a limit.",
+    first=((1, 37),),
+)
 OPEN_DISTANCE = Fault(
     "never ends an aggregate within a distance in this index of {} without an object limit, so the client sent {:,}."
     " That limit was reached, and more objects may be in range. Set a higher one with with_object_limit."

@@ -15,6 +15,7 @@ from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_
 from weaviate._query.look_ups import count_limit, uuids_of
 from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
+from weaviate._query.whole_counts import with_one_replica_if_slow
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
 from weaviate._query.workarounds.expired_neighbors import ExpiredNeighbors
 from weaviate._query.workarounds.geo_filters import GeoFilter
@@ -91,6 +92,7 @@ STAGES: tuple[Stage, ...] = (
     with_search_depth,
     FOR_EACH_CLASS,
     with_default_vectors,
+    with_one_replica_if_slow,
     choose_api,  # answers by search messages, or passes the query on to GraphQL
     with_whole_distance,
     with_classes_for_aliases,

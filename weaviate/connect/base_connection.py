@@ -18,7 +18,17 @@ from weaviate._core.arguments import release_numbers
 from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.authentication import RenewalUnavailableError, with_advice_on_credentials
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
-from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
+from weaviate.connect.flow import (
+    Blocking,
+    Concurrent,
+    OneDeadline,
+    Pause,
+    Send,
+    ShortWait,
+    SlowResponseError,
+    Together,
+    intercept,
+)
 from weaviate.connect.header_functions import HeaderSupply
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
@@ -32,7 +42,7 @@ from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import will_pass
 from weaviate.connect.server_apis import ServerApis
-from weaviate.connect.transport import Request, Timeouts, connection_error, extend_message
+from weaviate.connect.transport import Deadline, Request, Timeouts, connection_error, extend_message, shortest
 from weaviate.exceptions import (
     QueryValueError,
     UnexpectedStatusCodeException,
@@ -50,7 +60,7 @@ if TYPE_CHECKING:
     from weaviate.connect.oidc import Login
     from weaviate.connect.operations import Operation
     from weaviate.connect.retry import Outcome, RetryPolicy
-    from weaviate.connect.transport import AsyncTransport, Deadline, Response, Transport
+    from weaviate.connect.transport import AsyncTransport, Response, Transport
     from weaviate.exceptions import HasStatusAndBody
     from weaviate.types import JsonObject, TimeoutConfig
 
@@ -228,7 +238,7 @@ class BaseConnection:
         return self._steps(flow)
 
     def _steps(self, flow: Flow[T]) -> Steps[T]:
-        deadline = None
+        deadline = short_wait = None
         try:
             # The functions are called first, because their results select the cached data that the flow may read.
             supply = (yield from HeaderSupply(self.header_functions).prepare()) if self.header_functions else None
@@ -245,9 +255,12 @@ class BaseConnection:
                         supply = None
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
                         deadline = deadline and self.timeouts.deadline(self.clock)
+                    elif isinstance(step, ShortWait):
+                        short_wait = step.seconds
                     else:
-                        response = yield from self.request(step, deadline, supply)
-                except (WeaviateBaseError, OSError) as error:
+                        steps = self.request(step, deadline, supply)
+                        response = yield from intercept(steps, partial(self._wait, short_wait)) if short_wait else steps
+                except (WeaviateBaseError, OSError, SlowResponseError) as error:
                     step = flow.throw(error)
                 else:
                     step = flow.send(response)
@@ -255,11 +268,29 @@ class BaseConnection:
             result: T = stop.value
             return result
         except UnexpectedStatusCodeException as error:
-            if self._server_version and _is_unknown_endpoint(error.response):
-                error.message += f" Weaviate {self._server_version} does not have this endpoint."
+            self._explain_unknown_endpoint(error)
             raise
         finally:
             flow.close()
+
+    def _explain_unknown_endpoint(self, error: UnexpectedStatusCodeException) -> None:
+        if self._server_version and _is_unknown_endpoint(error.response):
+            error.message += f" Weaviate {self._server_version} does not have this endpoint."
+
+    def _wait(self, seconds: float, step: Any) -> Steps[Any]:
+        """Pass a step on. If it sends a request to Weaviate, raise `SlowResponseError` after `seconds`."""
+        if not isinstance(step, Send) or step.transport is not self._transport:
+            return (yield step)
+        usual = step.deadline
+        brief = Deadline(
+            usual.connect, usual.read, shortest(usual.at, usual.clock() + seconds), usual.clock, usual.total
+        )
+        try:
+            return (yield Send(step.transport, step.request, brief))
+        except WeaviateTimeoutError:
+            if brief.is_over and not usual.is_over:
+                raise SlowResponseError from None
+            raise
 
     def request(
         self, request: Request | Operation[Any], deadline: Deadline | None = None, supply: HeaderSupply | None = None

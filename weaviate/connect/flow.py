@@ -52,6 +52,17 @@ class OneDeadline:
 
 
 @dataclass(frozen=True, slots=True)
+class ShortWait:
+    """A step that makes later requests raise `SlowResponseError` after `seconds` without a response. None ends that."""
+
+    seconds: float | None
+
+
+class SlowResponseError(Exception):
+    """A flow has stopped waiting for a response: see `ShortWait`. This is no failure, so the request is not retried."""
+
+
+@dataclass(frozen=True, slots=True)
 class Blocking:
     """A step that calls a blocking function, such as one that reads a file. With asyncio, it runs in a thread."""
 
@@ -115,7 +126,7 @@ class Concurrent:
     limit: int
 
 
-FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | Blocking | Concurrent"
+FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | ShortWait | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
 Steps: TypeAlias = "Generator[Send | Pause | Blocking | Call | Together | Detached, Any, T]"
 
