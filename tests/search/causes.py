@@ -91,8 +91,9 @@ class Circumstances:
         negates = not _operators(self.call.where).isdisjoint({"ContainsNone", "Not", "NotEqual"})
         return negates and {"upper case", "old versions"} <= self.facts
 
-    def has_area(self) -> bool:
-        return bool(self.names("WithinGeoRange"))
+    def gets_area(self) -> bool:
+        """Return True for a `Get` with a geo filter. Counts and jobs find all objects that a small class has there."""
+        return isinstance(self.call, Get) and bool(self.names("WithinGeoRange"))
 
     def searches_vectors_in(self, index: str) -> bool:
         search = getattr(self.call, "search", None)
@@ -294,7 +295,7 @@ KNOWN_FAULTS = [
     KnownFault(
         "a geo filter after a shard was loaded again",
         "GEO_AFTER_LOAD: the index loses objects",
-        lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.has_area(),
+        lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.gets_area(),
     ),
     KnownFault(
         "a vector search after deletions and a restart",
@@ -324,15 +325,7 @@ KNOWN_FAULTS = [
     KnownFault(
         "a geo filter after deletions",
         "GEO_AFTER_DELETES: the index now and then loses another object. Local mode can't know which",
-        lambda given, _: "old versions" in given.facts and given.has_area(),
-        is_noted_locally=False,
-    ),
-    KnownFault(
-        "a write by Not of a geo filter after deletions",
-        "the same. The client refuses a write that would reach the lost object",
-        lambda given, _: "old versions" in given.facts and bool(given.negated("WithinGeoRange")),
-        outcomes=("local mode differs",),
-        symptom="^on the server, the call raises QueryValueError: Not would delete objects inside the area",
+        lambda given, _: "old versions" in given.facts and given.gets_area(),
         is_noted_locally=False,
     ),
     KnownFault(

@@ -339,10 +339,11 @@ def test_a_geo_filter_with_many_matches(weaviate_url):
         places = [{"place": PLACE | {"latitude": 52 + n / 10**6}} for n in range(faults.GEO_MATCHES + 1)]
         client.batch.import_objects(places, "ManyPlaces")
 
-        with pytest.warns(UserWarning, match="at most the 800 nearest"):
-            assert numbers(client.query.aggregate("ManyPlaces").with_where(HERE).with_meta_count().do()) == [800]
-        with pytest.raises(ValueError, match="would delete objects inside the area"):
-            client.batch.delete_objects("ManyPlaces", {"operator": "Not", "operands": [HERE]})
+        count = client.query.aggregate("ManyPlaces").with_where(HERE).with_meta_count()
+        plain = client.with_options(repairs=False).query.aggregate("ManyPlaces").with_where(HERE).with_meta_count()
+        outside = client.batch.delete_objects("ManyPlaces", {"operator": "Not", "operands": [HERE]})
+
+        assert (numbers(plain.do()), numbers(count.do()), outside["results"]["matches"]) == ([800], [801], 0)
         client.schema.delete_class("ManyPlaces")
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.objects import meters_between
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.workarounds.geo_gaps import GeoGaps, is_inside, place_of
 from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
@@ -23,11 +23,11 @@ class GeoFilter(Workaround):
     Symptom: in 1.39 and earlier, a geo filter matches nothing in aggregates and deletes, so its negation matches
     everything. Later versions count objects that a batch has deleted. On servers that keep matching the old versions of
     updated objects (`OLD_VERSIONS`), the filter matches the former location of an object. In all versions, the filter
-    finds only the 800 nearest objects of each shard.
+    finds only the 800 nearest objects of each shard, and deleted objects count toward that limit.
     Remedy: search the area first, and replace the geo condition by the uuids found if the server would evaluate the
-    condition wrongly. Warn if there are 800 or more objects. Raise `QueryValueError` if a write with a negated geo
-    filter would change an object inside the area.
-    Cost: one or two searches for each area.
+    condition wrongly. Add the objects that the search has missed, or warn if they can't be known: see `GeoGaps`. Raise
+    `QueryValueError` if a write with a negated geo filter would change an object inside the area.
+    Cost: two or three searches for each area, and sometimes a read of up to 10,000 coordinates.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L175
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/geo/geo.go#L154
     """
@@ -61,10 +61,13 @@ class GeoFilter(Workaround):
                 if self.server.connection.is_in_process:
                     continue  # local mode answers the filter itself
                 raise _too_many_uuids(area, limit)
+            missed = None if len(rows) == limit else (yield from self._missed(request, area, uuids_of(rows)))
             if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows))):
                 uuids = yield from self._still_inside(area, uuids_of(rows))
-                replacements.append((area, by_uuids(uuids)))
-            may_be_cut_off = len(rows) >= min(limit, server_faults.GEO_MATCHES)
+                replacements.append((area, by_uuids([*uuids, *(missed or ())])))
+            elif missed:
+                replacements.append((area, combined("Or", area, by_uuids(missed))))
+            may_be_cut_off = missed is None
             if is_negated and request.kind == "Write":
                 excluded.append((area, may_be_cut_off))
             elif may_be_cut_off:
@@ -75,12 +78,18 @@ class GeoFilter(Workaround):
             yield from self._raise_if_matches_inside(outside, area, may_be_cut_off=may_be_cut_off)
         return where
 
+    def _missed(self, request: ClassRequest, area: JsonObject, found: list[str]) -> StageFlow[list[str] | None]:
+        """Return the uuids in an area that its search has not `found`, or None if the user needs a warning."""
+        if self.server.connection.apis.is_local_mode:  # it misses nothing, but must not hide the server's limit
+            return [] if len(found) < server_faults.GEO_MATCHES else None
+        return (yield from GeoGaps(self.server, request, area, found).missed())
+
     def _still_inside(self, area: JsonObject, uuids: list[str]) -> StageFlow[list[str]]:
         """Return the subset of `uuids` whose objects are in the area now. The geo index may match a former location."""
         if not uuids or not self.server.has(server_faults.OLD_VERSIONS):
             return uuids
-        rows, _ = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=by_uuids(uuids))
-        elsewhere = uuids_of(row for row in rows if not _is_inside(row, area, roughly=True))
+        rows, _ = yield from self.server.first_rows(f"{place_of(area)} {UUID}", where=by_uuids(uuids))
+        elsewhere = uuids_of(row for row in rows if not is_inside(row, area, share=1.001, margin=5))
         return sorted({*uuids_of(rows)} - {*elsewhere})
 
     def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
@@ -103,9 +112,9 @@ class GeoFilter(Workaround):
         Also raise if the search of the area `may_be_cut_off` and there are too many matches to check. The check is
         needed because a search does not show whether a shard hit its limit, or whether its index has lost objects.
         """
-        rows, limit = yield from self.server.first_rows(_place(area), where=outside, sort=[sort_key("_id")])
+        rows, limit = yield from self.server.first_rows(place_of(area), where=outside, sort=[sort_key("_id")])
         is_unchecked = may_be_cut_off and len(rows) == limit
-        if not is_unchecked and not any(_is_inside(row, area) for row in rows):
+        if not is_unchecked and not any(is_inside(row, area) for row in rows):
             return
         fault = server_faults.GEO_LIMIT if may_be_cut_off else server_faults.GEO_AFTER_DELETES
         problem = fault.about(property_of(area))
@@ -120,19 +129,6 @@ def _areas(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
     signed = signed_conditions(request.where)
     areas = [(each, is_negated) for each, is_negated in signed if each.get("operator") == "WithinGeoRange"]
     return [(area, is_negated) for area, is_negated in areas if is_name(property_of(area))]
-
-
-def _place(area: JsonObject) -> str:
-    """Return the GraphQL selection for the coordinates of the property that a geo condition filters by."""
-    return f"{property_of(area)}{{latitude longitude}}"
-
-
-def _is_inside(row: JsonObject, area: JsonObject, *, roughly: bool = False) -> bool:
-    """Return True if the coordinates of a row are in an area. `roughly` adds a margin for 32-bit rounding."""
-    place = row.get(property_of(area) or "")
-    radius: float = area["valueGeoRange"]["distance"]["max"]
-    furthest = radius * 1.001 + 5 if roughly else radius
-    return place is not None and meters_between(area["valueGeoRange"]["geoCoordinates"], place) <= furthest
 
 
 def _too_many_uuids(area: JsonObject, limit: int) -> QueryValueError:

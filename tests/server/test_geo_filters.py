@@ -1,0 +1,109 @@
+"""Counts and jobs with a geo filter reach every match or warn, whatever the server's geo index has missed."""
+
+import pytest
+
+import weaviate
+from tests.local.conftest import prop, uid
+from tests.servers import NEWEST
+
+pytestmark = pytest.mark.parametrize("version", ["1.39", NEWEST])
+
+NAME = "Shop"
+FARTHEST = 1200
+
+
+def place(n):
+    """Return a place that is about 111 meters from the center for each `n`."""
+    return {"latitude": 50 + n / 1000, "longitude": 8}
+
+
+def area(up_to):
+    circle = {"geoCoordinates": place(0), "distance": {"max": (up_to + 0.5) * 111.195}}
+    return {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": circle}
+
+
+def below(n):
+    return {"path": ["n"], "operator": "LessThan", "valueInt": n}
+
+
+def count(client, where):
+    answer = client.query.aggregate(NAME).with_where(where).with_meta_count().do()
+    return answer["data"]["Aggregate"][NAME][0]["meta"]["count"]
+
+
+@pytest.fixture
+def shops(server, version):
+    """Return a function that creates shops at `place(1)` to `place(FARTHEST)`, and returns a client."""
+    clients = []
+
+    def create(env=None, tenant=None, **settings):
+        client = weaviate.Client(server(version, env or {}).url)
+        clients.append(client)
+        properties = [prop("n", "int"), prop("place", "geoCoordinates"), prop("closed", "boolean")]
+        client.schema.create_class({"class": NAME, "vectorizer": "none", "properties": properties, **settings})
+        if tenant:
+            client.schema.add_class_tenants(NAME, [weaviate.Tenant(tenant)])
+        rows = [{"id": uid(n), "n": n, "place": place(n)} for n in range(1, FARTHEST + 1)]
+        client.batch.import_objects(rows, NAME, tenant=tenant)
+        return client.with_options(tenant=tenant)
+
+    yield create
+    for client in clients:
+        client.schema.delete_class(NAME)
+        client.close()
+
+
+@pytest.mark.parametrize(
+    ("deleted", "settings"),
+    [
+        pytest.param(1, {}, id="one deleted"),
+        pytest.param(850, {}, id="more deleted than the index takes"),
+        pytest.param(850, {"shardingConfig": {"desiredCount": 3}}, id="shards"),
+        pytest.param(850, {"tenant": "anna", "multiTenancyConfig": {"enabled": True}}, id="tenant"),
+    ],
+)
+def test_each_call_reaches_every_match_after_a_batch_delete(shops, deleted, settings):
+    client = shops(**settings)
+    client.batch.delete_objects(NAME, below(deleted + 1))
+    nested = {"operator": "And", "operands": [below(2000), {"operator": "Or", "operands": [area(1000), below(0)]}]}
+
+    reached = [
+        count(client, area(1000)),
+        len(list(client.data_object.iterate(NAME, where=nested))),
+        len(client.data_object.export(NAME, where=area(1000)).to_dicts()),
+        client.batch.delete_objects(NAME, nested, all=True)["results"]["successful"],
+    ]
+
+    assert reached == [1000 - deleted] * 4
+    assert count(client, below(2000)) == FARTHEST - 1000
+
+
+def test_an_update_reaches_the_matches_behind_deleted_objects(shops):
+    client = shops()
+    client.batch.delete_objects(NAME, below(851))
+
+    assert client.batch.update_objects(NAME, {"closed": True}, where=area(900)).updated == 50
+
+
+TOO_LARGE_TO_READ = {"QUERY_MAXIMUM_RESULTS": "1000", "QUERY_HYBRID_MAXIMUM_RESULTS": "100"}
+
+
+@pytest.mark.parametrize("shards", [1, 3])
+def test_a_small_area_of_a_large_class_gets_no_warning(shops, shards):
+    client = shops(TOO_LARGE_TO_READ, shardingConfig={"desiredCount": shards})
+    client.batch.delete_objects(NAME, below(2))
+
+    assert count(client, area(20)) == 19
+    assert client.batch.delete_objects(NAME, area(20))["results"]["successful"] == 19
+
+
+def test_a_delete_that_may_be_cut_off_in_a_large_class_warns_before_it_deletes(shops):
+    client = shops(TOO_LARGE_TO_READ)
+    client.batch.delete_objects(NAME, below(2))
+
+    with pytest.raises(UserWarning, match="at most the 800 nearest"):  # the tests turn warnings into errors
+        client.batch.delete_objects(NAME, area(1000), all=True)
+    with pytest.raises(ValueError, match="would delete objects inside the area"):
+        client.batch.delete_objects(NAME, {"operator": "Not", "operands": [area(1000)]})
+
+    assert count(client, below(2000)) == FARTHEST - 1

@@ -1,0 +1,89 @@
+"""Geo filters on a server whose index misses objects. `tests/server/test_geo_filters.py` has the real index."""
+
+import json
+
+import pytest
+
+import weaviate
+from tests.local.conftest import prop, uid
+from tests.unit.support import URL, answer
+from weaviate.local import LocalTransport
+
+NUMBERS = range(1, 11)
+CIRCLE = {"geoCoordinates": {"latitude": 0, "longitude": 0}, "distance": {"max": 600_000}}
+UP_TO_FIVE = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": CIRCLE}
+
+
+class IndexWithGaps(LocalTransport):
+    """Leaves the objects with the numbers in `missed` out of each search of an area."""
+
+    def __init__(self, missed):
+        super().__init__()
+        self._missed = {uid(n) for n in missed}
+
+    def send(self, request, deadline):
+        response = super().send(request, deadline)
+        if b"{Get{" not in (request.content or b"") or b"WithinGeoRange" not in request.content:
+            return response
+        rows = json.loads(response.content)["data"]["Get"]["Shop"]
+        return answer(
+            200, {"data": {"Get": {"Shop": [row for row in rows if row["_additional"]["id"] not in self._missed]}}}
+        )
+
+
+def client_that_misses(*numbers):
+    config = weaviate.Config(query_api="graphql")
+    client = weaviate.Client(URL, transport=IndexWithGaps(numbers), additional_config=config)
+    client._connection.apis.is_local_mode = False
+    client.schema.create_class({"class": "Shop", "properties": [prop("place", "geoCoordinates")]})
+    for n in NUMBERS:
+        client.data_object.create({"place": {"latitude": n, "longitude": 0}}, "Shop", uid(n))
+    return client
+
+
+def count(client):
+    result = client.query.aggregate("Shop").with_where(UP_TO_FIVE).with_meta_count().do()
+    return result["data"]["Aggregate"]["Shop"][0]["meta"]["count"]
+
+
+def iterate(client):
+    return len(list(client.data_object.iterate("Shop", where=UP_TO_FIVE)))
+
+
+def delete(client):
+    return client.batch.delete_objects("Shop", UP_TO_FIVE)["results"]["successful"]
+
+
+each_call = pytest.mark.parametrize("call", [count, iterate, delete])
+
+
+@pytest.fixture
+def _large_class(monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.FEW", 3)
+    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.MOST_RESULTS", 8)
+
+
+@each_call
+@pytest.mark.parametrize("missed", [[], [4], NUMBERS])
+def test_a_call_reaches_every_match_of_a_small_class(call, missed):
+    assert call(client_that_misses(*missed)) == 5
+
+
+@each_call
+@pytest.mark.usefixtures("_large_class")
+def test_an_index_that_reaches_beyond_the_area_needs_no_warning(call):
+    assert call(client_that_misses(9, 10)) == 5
+
+
+@each_call
+@pytest.mark.usefixtures("_large_class")
+@pytest.mark.parametrize("missed", [NUMBERS[4:], NUMBERS, [2]], ids=["cut off", "empty", "lost"])
+def test_a_call_warns_if_it_may_miss_a_match_of_a_large_class(call, missed):
+    with pytest.warns(UserWarning, match="some may be missing"):
+        call(client_that_misses(*missed))
+
+
+def test_a_count_reads_the_whole_class_if_its_sample_shows_a_gap(monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.FEW", 3)
+
+    assert count(client_that_misses(2, 5)) == 5
