@@ -26,7 +26,7 @@ from weaviate.types import is_list
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Hashable, Iterable
 
     from weaviate._core.server_faults import Fault
     from weaviate._query.staged_query import StagedQuery, StageFlow
@@ -321,6 +321,12 @@ class LookUps:
         if not is_list(rows):
             raise LookUpError("the answer has no rows")
         return rows
+
+    def log_once(self, key: Hashable, text: str) -> None:
+        """Log a warning about this class, unless the client has logged one with this key."""
+        if (self._class_name, key) not in self._catalog.warned:
+            self._catalog.warned.add((self._class_name, key))
+            _LOG.warning("%s: %s", self._class_name, text)
 
     # Cost
 

@@ -71,8 +71,12 @@ def test_a_call_reaches_every_match_of_a_small_class(call, missed):
 
 @each_call
 @pytest.mark.usefixtures("_large_class")
-def test_an_index_that_reaches_beyond_the_area_needs_no_warning(call):
-    assert call(client_that_misses(9, 10)) == 5
+def test_an_index_that_reaches_beyond_the_area_needs_only_one_line_in_the_log(call, caplog):
+    client = client_that_misses(9, 10)
+
+    assert call(client) == 5
+    call(client)
+    assert caplog.text.count("can't check all 10 objects against the geo filter") == 1
 
 
 @each_call

@@ -66,8 +66,16 @@ class GeoGaps:
             return missed
         had_room = (yield from self._reaches_beyond_area()) or (yield from self._counts_below_limit())
         if had_room and not (yield from self._sample_shows_gap(sample, size)):
+            self._log_doubt(size)
             return []
         return (yield from self._missed_in_class(size)) if sample <= size < MOST_RESULTS else None
+
+    def _log_doubt(self, size: int) -> None:
+        """Say once that the result rests on the index. It is probably right, so this is no warning."""
+        name = property_of(self._area)
+        problem = server_faults.GEO_AFTER_DELETES.about(name)
+        text = f"The client can't check all {size:,} objects against the geo filter, and Weaviate {problem}"
+        self._server.log_once(("geo filter", name, self._request.kind), text)
 
     def _missed_in_class(self, size: int) -> StageFlow[list[str] | None]:
         """Check the coordinates of all `size` objects. Return None if the server returns fewer in one request."""
