@@ -49,9 +49,9 @@ def unwatch_worker() -> bool:
 
 @cache
 def _register_finalizer(_process_id: int) -> None:
-    from multiprocessing.util import Finalize
+    from multiprocessing import util
 
-    Finalize(None, _end_worker, exitpriority=_EXIT_PRIORITY)
+    util.Finalize(None, _end_worker, exitpriority=_EXIT_PRIORITY)
 
 
 def _end_worker() -> None:
