@@ -92,7 +92,7 @@ def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, mi
         del ranks[found[0]]
 
 
-@pytest.mark.filterwarnings("ignore:.* blank text:weaviate.local.ProductionWarning")
+@pytest.mark.filterwarnings("ignore:.* blank text")
 @pytest.mark.parametrize("hashes_collide", [False, True])
 @pytest.mark.parametrize("tokenization", ["word", "field", "lowercase", "trigram"])
 def test_an_index_that_is_built_at_once_equals_one_that_grew(tokenization, hashes_collide, monkeypatch):

@@ -65,4 +65,5 @@ def test_the_answers_are_the_same_without_numpy(name: str, exchange: Exchange, m
 def difference_at(step: Step, exchange: Exchange) -> str | None:
     expected = [step["status"], step.get("answer")]
     with warnings.catch_warnings(action="ignore" if "differs" in step else "error", category=ProductionWarning):
+        warnings.filterwarnings("ignore", ".* blank text")  # the server loses objects only when it compacts the index
         return difference(expected, list(ask(exchange, step)))
