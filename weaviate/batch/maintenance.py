@@ -11,12 +11,21 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.definitions import has_several_shards, omit, replication_factor, section
-from weaviate._core.hints import with_advice
-from weaviate._core.uuids import uuid_text
 from weaviate._server.catalog import read_nodes
-from weaviate._server.error_texts import has_no_delete_reply, lacks_resources
+from weaviate._server.error_texts import has_no_delete_reply
 from weaviate._server.patience import Patience, may_be_stored, may_pass
 from weaviate._server.schema_calls import list_shards
+from weaviate.batch.delete_results import (
+    FAILED_SHARD,
+    count_of,
+    objects_of,
+    rest_result,
+    with_deleted,
+    with_failed_shards,
+    with_remaining_failed,
+    with_unlisted,
+    with_vanished,
+)
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.fallback import Fallback
@@ -36,7 +45,6 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
-    item_error,
 )
 from weaviate.warnings import warn_caller
 
@@ -56,9 +64,6 @@ _LOG = logging.getLogger("weaviate")
 
 _NO_TIME: JsonObject = {"deletionTimeUnixMilli": -62_135_596_800_000}
 """The timestamp in the response to a dry run: the year 1."""
-
-_FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
-"""The reply entry that represents a failed shard when the server gives no reason."""
 
 
 @dataclass(frozen=True)
@@ -120,10 +125,10 @@ class Deletion:
             return self._with_original_filter(answer, right)
         # A provisional filter could wrongly match an object that is written later, so restrict it to known uuids.
         preview = yield from replace(right, output="verbose")._dry_run()
-        uuids = [item["id"] for item in _objects(preview) if item.get("id")]
+        uuids = [item["id"] for item in objects_of(preview) if item.get("id")]
         checked, _ = yield from self._with_workarounds(among=uuids)
         answer = yield from checked._send()
-        return self._with_original_filter(_with_unlisted(answer, preview), checked)
+        return self._with_original_filter(with_unlisted(answer, preview), checked)
 
     def _delete_exact_matches(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject | None]:
         """Delete the objects whose texts match as whole values, page by page.
@@ -151,7 +156,7 @@ class Deletion:
         if exact_filter is None:
             return None
         is_unlimited = repeat and not dry_run
-        most = math.inf if is_unlimited else (_count(answer, "limit") or MOST_RESULTS)
+        most = math.inf if is_unlimited else (count_of(answer, "limit") or MOST_RESULTS)
         totals = {"failed": 0, "matches": 0, "successful": 0}
         objects: list[JsonObject] = []
         while uuids := (yield from targets.next_uuids()):
@@ -159,9 +164,9 @@ class Deletion:
             totals["matches"] += len(uuids)
             if room > 0:
                 page = yield from self._delete_page(targets, uuids[:room], dry_run=dry_run)
-                totals["failed"] += _count(page, "failed")
-                totals["successful"] += _count(page, "successful")
-                objects += _objects(page)
+                totals["failed"] += count_of(page, "failed")
+                totals["successful"] += count_of(page, "successful")
+                objects += objects_of(page)
         results = section(answer, "results") | totals | {"objects": objects or None}
         return self._with_original_filter(answer | {"results": results}, nothing)
 
@@ -184,16 +189,16 @@ class Deletion:
             return attempts[-1]
 
         answer = yield from targets.patience.retry_flow(attempt, self.class_name)
-        if len(attempts) == 1 or dry_run or _count(answer, "matches") == len(uuids):
+        if len(attempts) == 1 or dry_run or count_of(answer, "matches") == len(uuids):
             return answer
         # An object that no longer matched was either deleted, or changed by another program.
         remaining = replace(self, where=rest_where(by_uuids(uuids)), output="verbose")
         left = yield from targets.patience.retry_flow(remaining._dry_run, self.class_name)
-        number = max(0, len(uuids) - _count(left, "matches") - _count(answer, "successful"))
-        listed = {item.get("id") for item in _objects(answer) + _objects(left)}
+        number = max(0, len(uuids) - count_of(left, "matches") - count_of(answer, "successful"))
+        listed = {item.get("id") for item in objects_of(answer) + objects_of(left)}
         deleted = [{"id": uuid, "status": "SUCCESS"} for uuid in uuids if uuid not in listed]
         # A read-only shard does not list its objects, so the uuids are known only if their number agrees.
-        return _with_deleted(answer, number, deleted if self.output == "verbose" and len(deleted) == number else [])
+        return with_deleted(answer, number, deleted if self.output == "verbose" and len(deleted) == number else [])
 
     def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
         """Delete the objects with these uuids, which were found by comparing whole texts.
@@ -258,7 +263,7 @@ class Deletion:
             answer = body | _now() | {"results": (yield from self._by_message_after_403(response, dry_run=dry_run))}
         else:
             answer = decode_object(expect(response, _CONTEXT, 200), _CONTEXT)
-        return answer if dry_run else _with_failed_shards(answer)
+        return answer if dry_run else with_failed_shards(answer)
 
     def _by_message_after_403(self, forbidden: Response, *, dry_run: bool) -> Flow[JsonObject]:
         """Delete over the message API after the REST API returned 403, and return the `results` of the response.
@@ -286,7 +291,7 @@ class Deletion:
                 raise
             # The tenant's only shard has failed, so nothing was deleted. A non-verbose reply still has the counts.
             reply = yield from call("BatchDelete", message | {"verbose": False})
-            reply["objects"] = [_FAILED_SHARD] if reply["failed"] else []
+            reply["objects"] = [FAILED_SHARD] if reply["failed"] else []
         results = self._results(reply)
         if reply["matches"] > reply["successful"] and not reply["failed"]:  # only then does a reply show the limit
             results["limit"] = reply["successful"]
@@ -294,7 +299,7 @@ class Deletion:
 
     def _as_dry_run(self, results: JsonObject) -> JsonObject:
         """Convert the `results` of a dry run by message, in which matches count as successful, to those of REST."""
-        listed = [omit(item, "errors") | {"status": "DRYRUN"} for item in _objects({"results": results})]
+        listed = [omit(item, "errors") | {"status": "DRYRUN"} for item in objects_of({"results": results})]
         shown = listed if self.output == "verbose" else []
         return results | {"successful": 0, "failed": 0, "objects": shown or None}
 
@@ -341,7 +346,7 @@ class Deletion:
 
         message = self._message() | {"verbose": self.output == "verbose"}
         fallback, reply = yield from try_dry_run(self.connection, message)
-        if reply is None or reply["successful"] != min(reply["matches"], _count(frame, "limit")):
+        if reply is None or reply["successful"] != min(reply["matches"], count_of(frame, "limit")):
             return fallback, None  # a shard has failed, or the cached limit is stale
         return fallback, frame | {"results": frame["results"] | self._as_dry_run(self._results(reply))}
 
@@ -387,7 +392,7 @@ class Deletion:
         attempted = reply["successful"] + reply["failed"]
         if 0 < attempted < reply["matches"] or attempted > results["limit"]:  # the cached limit may be stale
             results["limit"] = attempted
-        return _with_failed_shards(frame | _now() | {"dryRun": False, "results": results})
+        return with_failed_shards(frame | _now() | {"dryRun": False, "results": results})
 
     def _send_message(self, preview: JsonObject) -> Flow[JsonObject]:
         """Send the deletion over the message API, or over the REST API if the message fails.
@@ -403,10 +408,10 @@ class Deletion:
             reply = None
         if reply is not None:
             results = section(preview, "results") | self._results(reply)
-            return _with_failed_shards(preview | _now() | {"dryRun": False, "results": results})
+            return with_failed_shards(preview | _now() | {"dryRun": False, "results": results})
         answer = yield from self._request()
         fallback.report_success(self.connection.apis)
-        return _with_vanished(answer, preview)
+        return with_vanished(answer, preview)
 
     def repeated(self) -> Flow[JsonObject]:
         """Repeat the deletion until no object matches, or until no match can be deleted. Return the totals."""
@@ -417,11 +422,11 @@ class Deletion:
         while True:
             answer = yield from patience.retry_flow(deletion._once_or_log, self.class_name)
             deletion = replace(self, warns=False)
-            should_continue = 0 < _count(answer, "successful") < _count(answer, "matches")
+            should_continue = 0 < count_of(answer, "successful") < count_of(answer, "matches")
             if not should_continue:
-                return _with_deleted(_with_remaining_failed(answer), number, deleted)
-            number += _count(answer, "successful")
-            deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
+                return with_deleted(with_remaining_failed(answer), number, deleted)
+            number += count_of(answer, "successful")
+            deleted += [item for item in objects_of(answer) if item.get("status") == "SUCCESS"]
 
     def _once_or_log(self) -> Flow[JsonObject]:
         """Run `once`. If its response is lost, log that the totals of a repeated deletion may be too low."""
@@ -442,7 +447,7 @@ class Deletion:
         """Convert a reply of the message API to the `results` of a REST response."""
         shown = [item for item in reply["objects"] if self.output == "verbose" or not item["successful"]]
         counts = {key: reply[key] for key in ("failed", "matches", "successful")}
-        return counts | {"objects": [_rest_result(item) for item in shown] or None}
+        return counts | {"objects": [rest_result(item) for item in shown] or None}
 
 
 def _without_array_keys(where: JsonObject) -> JsonObject:
@@ -461,110 +466,6 @@ def _as_echoed(where: JsonObject) -> JsonObject:
 
 def _now() -> JsonObject:
     return {"deletionTimeUnixMilli": time.time_ns() // 10**6}
-
-
-def _rest_result(item: JsonObject) -> JsonObject:
-    """Convert the entry for one object from the format of the message API to the format of the REST API."""
-    named = {"id": uuid_text(int.from_bytes(item["uuid"]))} if item["uuid"] else {}
-    if item["successful"]:
-        return named | {"status": "SUCCESS"}
-    return {"errors": {"error": [{"message": item["error"]}]}, **named, "status": "FAILED"}
-
-
-def _count(answer: JsonObject, key: str) -> int:
-    return section(answer, "results").get(key) or 0
-
-
-def _objects(answer: JsonObject) -> list[JsonObject]:
-    return section(answer, "results").get("objects") or []
-
-
-def _attempted(answer: JsonObject) -> int:
-    """Return the number of matches that the server tried to delete in one request, which is at most its limit."""
-    return min(_count(answer, "matches"), _count(answer, "limit") or _count(answer, "matches"))
-
-
-def _is_shard_failure(item: JsonObject) -> bool:
-    """Return True if an entry reports the failure of a whole shard. The shard may have no matching objects."""
-    return not item.get("id") and item.get("status") != "SUCCESS"
-
-
-def _with_failed_shards(answer: JsonObject) -> JsonObject:
-    """Return the response with `failed` corrected to the number of objects that could not be deleted.
-
-    The server counts a read-only shard as a single failure, and does not count a shard that fails to load.
-    """
-    objects = [_with_advice(item) for item in _objects(answer)]
-    failed = _attempted(answer) - _count(answer, "successful")
-    if any(map(_is_shard_failure, objects)):
-        objects = [item for item in objects if failed or not _is_shard_failure(item)]
-    elif _count(answer, "limit") and failed > _count(answer, "failed"):
-        objects.append(_shard_failure())
-    elif not objects:
-        return answer
-    else:
-        failed = _count(answer, "failed")
-    return answer | {"results": section(answer, "results") | {"failed": failed, "objects": objects or None}}
-
-
-def _shard_failure() -> JsonObject:
-    return _with_advice(_rest_result(_FAILED_SHARD))
-
-
-def _with_advice(item: JsonObject) -> JsonObject:
-    """Return the entry with advice added to its error, if the error says that the server lacks resources."""
-    reason = item_error({"result": item})
-    if reason is None or not lacks_resources(reason):
-        return item
-    return item | {"errors": {"error": [{"message": with_advice(reason)}]}}
-
-
-def _with_remaining_failed(answer: JsonObject) -> JsonObject:
-    """Return the last response of a repeated deletion, with all remaining matches counted as failed.
-
-    If the last request had failures, the matches beyond the server's limit were never tried. A response without
-    failures is returned unchanged.
-    """
-    if not _count(answer, "failed"):
-        return answer
-    failed = _count(answer, "matches") - _count(answer, "successful")
-    return answer | {"results": section(answer, "results") | {"failed": failed}}
-
-
-def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) -> JsonObject:
-    """Return the response with the objects that earlier requests have deleted added to its counts and its list."""
-    totals: JsonObject = {key: _count(answer, key) + number for key in ("matches", "successful")}
-    if objects:
-        totals["objects"] = objects + _objects(answer)
-    return answer | {"results": section(answer, "results") | totals}
-
-
-def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
-    """Return the response with the matches that the dry run `preview` counted but did not list.
-
-    A deletion by the listed uuids does not see these matches. They are beyond the server's limit or in a failed shard.
-    Matches in a failed shard are also counted as failed.
-    """
-    listed = sum(not _is_shard_failure(item) for item in _objects(preview))
-    failed = max(0, _attempted(preview) - listed) if listed < len(_objects(preview)) else 0
-    failures = [_shard_failure()] if failed else []
-    totals: JsonObject = {
-        "matches": _count(answer, "matches") + max(0, _count(preview, "matches") - listed),
-        "failed": _count(answer, "failed") + failed,
-        "objects": _objects(answer) + failures or None,
-    }
-    return answer | {"results": section(answer, "results") | totals}
-
-
-def _with_vanished(answer: JsonObject, preview: JsonObject) -> JsonObject:
-    """Return the response with the objects that a failed message has already deleted, counted as successful.
-
-    These objects matched in the dry run `preview`, but no longer matched in the REST request that returned `answer`.
-    """
-    number = max(0, _count(preview, "matches") - _count(answer, "matches"))
-    listed = {None, *(item.get("id") for item in _objects(answer))}
-    vanished = [item | {"status": "SUCCESS"} for item in _objects(preview) if item.get("id") not in listed]
-    return _with_deleted(answer, number, vanished[:number])
 
 
 def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[None]:

@@ -1,4 +1,4 @@
-"""What a plan says about a new or shorter time to live: its duration, and how many stored objects expire at once."""
+"""Describe a new or shorter time to live in a plan: its duration, and how many stored objects expire at once."""
 
 from __future__ import annotations
 
