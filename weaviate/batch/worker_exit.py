@@ -116,7 +116,8 @@ def _report_loss() -> None:
 def _wakeup_file(_process_id: int) -> int:
     """Start the thread that ends the worker if the handler is late. Return the pipe that tells it of signals."""
     reading, writing = os.pipe()
-    os.set_blocking(writing, False)
+    if sys.platform != "win32":
+        os.set_blocking(writing, False)
     threading.Thread(target=_end_if_handler_is_late, args=[reading], name="weaviate-batch-signals", daemon=True).start()
     return writing
 
