@@ -536,6 +536,8 @@ class AsyncBatch(BatchState[TaskEngine]):
         await self._engine.stop(None if timeout is None else self._connection.clock() + timeout)
 
     async def __aenter__(self) -> Self:
+        if self._senders is not None:
+            self._senders.forget()
         block = self._blocks.enter(calling_frame(), self._block)
         if not self._blocks.have_overlapped:
             return self.start()

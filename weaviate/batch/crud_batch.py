@@ -556,6 +556,8 @@ class Batch(BatchState[ThreadEngine]):
         self._engine.stop(None if timeout is None else self._connection.clock() + timeout)
 
     def __enter__(self) -> Self:
+        if self._senders is not None:
+            self._senders.forget()
         block = self._blocks.enter(calling_frame(), self._block)
         if not self._blocks.have_overlapped:
             return self.start()

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import atexit
 import logging
+import math
 import os
 import sys
 import time
@@ -267,6 +268,10 @@ class Engine:
 
         If no request failed and `until` is None, also poll the load of the nodes, at most once in `POLL_SECONDS`.
         """
+        if (sender := items[-1].sender) is not None:
+            connection = sender.authorized(connection)
+            for each in filter(None, {item.sender for item in items}):
+                each.fresh_until = -math.inf  # the next request gets a new token
         delivery = Delivery(
             connection,
             self.queue,

@@ -52,10 +52,10 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Mapping
 
     from weaviate.connect.flow import Flow, Steps
-    from weaviate.connect.header_functions import Attempt, GivenHeaders
+    from weaviate.connect.header_functions import Attempt, GivenHeaders, Headers
     from weaviate.connect.message_tables import MessageTables
     from weaviate.connect.oidc import Login
     from weaviate.connect.operations import Operation
@@ -108,6 +108,7 @@ class BaseConnection:
         if not any(name == "content-type" for name, _ in headers):
             headers = (("content-type", "application/json"), *headers)
         self._set_headers(headers)
+        self.kept_headers: Mapping[str, Headers] | None = None  # earlier results of the functions, for batch items
         self.timeouts = timeouts
         self.login: Login | None = None
         self._server_version: str = ""
@@ -241,7 +242,7 @@ class BaseConnection:
         deadline = short_wait = None
         try:
             # The functions are called first, because their results select the cached data that the flow may read.
-            supply = (yield from HeaderSupply(self.header_functions).prepare()) if self.header_functions else None
+            supply = (yield from self._new_supply().prepare()) if self.header_functions else None
             step = next(flow)
             while True:
                 response: Any = None
@@ -272,6 +273,9 @@ class BaseConnection:
             raise
         finally:
             flow.close()
+
+    def _new_supply(self) -> HeaderSupply:
+        return HeaderSupply(self.header_functions, self.kept_headers)
 
     def _explain_unknown_endpoint(self, error: UnexpectedStatusCodeException) -> None:
         if self._server_version and _is_unknown_endpoint(error.response):
@@ -311,7 +315,7 @@ class BaseConnection:
             if operation.path.startswith("/grpc-web/"):
                 send = self._attempt_message
         if self.header_functions:
-            supply = supply or HeaderSupply(self.header_functions)
+            supply = supply or self._new_supply()
             yield from supply.prepare()  # before the deadline starts, because readiness checks have only half a second
             send = partial(supply.attempt, send)
         deadline = deadline or self.timeouts.deadline(self.clock)

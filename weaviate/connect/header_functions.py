@@ -1,7 +1,7 @@
 """Credentials that change: keys, tokens and headers whose values come from functions of the user.
 
-A result is used for one request, and is not stored. Errors show neither a result nor the text of a function's
-exception, which may contain a secret.
+A result is used for one request, and only a batch keeps it until then. Errors show neither a result nor the text
+of a function's exception, which may contain a secret.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from weaviate.connect.server_apis import credential_in
 from weaviate.exceptions import AuthenticationFailedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Mapping
 
     from weaviate.connect.flow import Steps
     from weaviate.connect.retry import Outcome
@@ -95,10 +95,16 @@ def check_given_headers(headers: Iterable[tuple[Any, Any]]) -> GivenHeaders:
 
 
 class HeaderSupply:
-    """Adds the results of a connection's functions to each attempt of one request."""
+    """Adds the results of a connection's functions to each attempt of one request.
 
-    def __init__(self, functions: Iterable[tuple[str, HeaderFunction]]) -> None:
+    `kept` has earlier results by the header's name. They are used in place of a call, until the server rejects the key.
+    """
+
+    def __init__(
+        self, functions: Iterable[tuple[str, HeaderFunction]], kept: Mapping[str, Headers] | None = None
+    ) -> None:
         self._functions = dict(functions)
+        self._kept = kept or {}
         self._prepared: Headers | AuthenticationFailedException | None = None
 
     def prepare(self) -> Steps[Self]:
@@ -117,7 +123,7 @@ class HeaderSupply:
         SENDER.set(object())  # if a function fails, nothing in a cache belongs to this sender
         headers: Headers = ()
         for name, function in self._functions.items():
-            headers += yield from function.call(name)
+            headers += self._kept[name] if name in self._kept else (yield from function.call(name))
         SENDER.set(sha256(ascii(credential_in(headers)).encode()).digest())
         return headers
 
@@ -127,8 +133,10 @@ class HeaderSupply:
             headers = yield from self._take()
             outcome = yield from send(_with_headers(request, headers), deadline, number)
             is_refused = not isinstance(outcome, WeaviateConnectionError) and outcome.status_code == 401
-            if is_refused and "authorization" in self._functions and (newer := (yield from self.call())) != headers:
-                outcome = yield from send(_with_headers(request, newer), deadline, number)
+            if is_refused and "authorization" in self._functions:
+                self._kept = {}
+                if (newer := (yield from self.call())) != headers:
+                    outcome = yield from send(_with_headers(request, newer), deadline, number)
         except CredentialsUnavailableError as error:
             return error.with_traceback(None)
         return outcome

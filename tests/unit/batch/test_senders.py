@@ -270,7 +270,7 @@ def test_variables_that_name_no_user_do_not_split_a_request(client, server):
     assert [len(write.labels) for write in server.writes] == [20]
 
 
-def test_one_caller_costs_one_call_of_the_function_and_each_request_gets_a_fresh_token(server):
+def test_each_request_costs_one_call_of_the_function_and_gets_a_fresh_token(server):
     numbers = count(1)
     client = connect(weaviate.Client, server, lambda: f"token-{next(numbers)}")
     first = next(numbers)
@@ -279,7 +279,7 @@ def test_one_caller_costs_one_call_of_the_function_and_each_request_gets_a_fresh
         for number in range(30):
             batch.add_data_object({"label": str(number)}, "Note")
 
-    assert [write.key for write in server.writes] == [f"token-{first + number}" for number in (2, 3, 4)]
+    assert [write.key for write in server.writes] == [f"token-{first + number}" for number in (1, 2, 3)]
 
 
 def test_a_function_that_fails_for_one_user_costs_only_that_user_s_items(server):
@@ -300,12 +300,40 @@ def test_a_function_that_fails_for_one_user_costs_only_that_user_s_items(server)
 
 def test_a_thread_does_not_lend_a_key_in_thread_local_data_to_the_items_of_another(server):
     local = threading.local()
-    client = connect(weaviate.Client, server, lambda: getattr(local, "key", "nobody"))
+    client = connect(weaviate.Client, server, lambda: getattr(local, "key", "service"))
 
     with ThreadPoolExecutor(1) as guest:
+        guest.submit(setattr, local, "key", "guest")
         guest.submit(client.batch.add_data_object, {"label": "guest_1"}, "Note").result()
     local.key = "admin"
     client.batch.add_data_object({"label": "admin_1"}, "Note")
     client.batch.flush()
 
-    assert server.writes == [("nobody", ["guest_1"]), ("admin", ["admin_1"])]
+    assert server.writes == [("guest", ["guest_1"]), ("admin", ["admin_1"])]
+
+
+def test_an_item_keeps_its_key_after_the_state_of_its_web_request_was_cleared(server):
+    state = {"user": "guest"}
+    client = connect(weaviate.Client, server, lambda: state.get("user", "service"))
+
+    client.batch.add_data_object({"label": "guest_1"}, "Note")
+    state.clear()
+    with client.batch:
+        client.batch.add_data_object({"label": "service_1"}, "Note")
+
+    assert server.writes == [("guest", ["guest_1"]), ("service", ["service_1"])]
+
+
+def test_a_token_that_expires_in_the_queue_is_renewed_for_its_own_user(server):
+    generation = 1
+
+    def respond(request):
+        is_expired = "/batch/" in request.url.path and request.headers["authorization"].endswith("-1")
+        return httpx.Response(401) if is_expired else server(request)
+
+    client = connect(weaviate.Client, respond, lambda: f"{user.get()}-{generation}")
+    add(client, "ann_1")
+    generation = 2
+    acting_as("ben", client.batch.flush)
+
+    assert server.writes == [("ann-2", ["ann_1"])]
