@@ -1,5 +1,7 @@
 """Counts and jobs with a geo filter reach every match or warn, whatever the server's geo index has missed."""
 
+from contextlib import nullcontext
+
 import pytest
 
 import weaviate
@@ -89,12 +91,14 @@ TOO_LARGE_TO_READ = {"QUERY_MAXIMUM_RESULTS": "1000", "QUERY_HYBRID_MAXIMUM_RESU
 
 
 @pytest.mark.parametrize("shards", [1, 3])
-def test_a_small_area_of_a_large_class_gets_no_warning(shops, shards):
+def test_a_small_area_of_a_large_class_warns_only_where_deletions_break_the_index(shops, shards, version):
     client = shops(TOO_LARGE_TO_READ, shardingConfig={"desiredCount": shards})
     client.batch.delete_objects(NAME, below(2))
 
-    assert count(client, area(20)) == 19
-    assert client.batch.delete_objects(NAME, area(20))["results"]["successful"] == 19
+    with pytest.warns(UserWarning, match="can't check all 1,199 objects") if version == "1.39" else nullcontext():
+        reached = count(client, area(20)), client.batch.delete_objects(NAME, area(20))["results"]["successful"]
+
+    assert reached == (19, 19)
 
 
 def test_a_delete_that_may_be_cut_off_in_a_large_class_warns_before_it_deletes(shops):

@@ -23,7 +23,7 @@ from weaviate.gql.document import field_node
 from weaviate.gql.selection import parse_selection
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_list
-from weaviate.warnings import Warnings
+from weaviate.warnings import Warnings, warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Hashable, Iterable
@@ -322,11 +322,15 @@ class LookUps:
             raise LookUpError("the answer has no rows")
         return rows
 
-    def log_once(self, key: Hashable, text: str) -> None:
-        """Log a warning about this class, unless the client has logged one with this key."""
-        if (self._class_name, key) not in self._catalog.warned:
-            self._catalog.warned.add((self._class_name, key))
+    def say_once(self, key: Hashable, text: str, *, is_warning: bool) -> None:
+        """Warn about this class or log the text, once for each key. A warning that is raised does not count."""
+        if (self._class_name, key) in self._catalog.warned:
+            return
+        if is_warning:
+            warn_caller(f"{self._class_name}: {text}", UserWarning)
+        else:
             _LOG.warning("%s: %s", self._class_name, text)
+        self._catalog.warned.add((self._class_name, key))
 
     # Cost
 

@@ -20,6 +20,9 @@ if TYPE_CHECKING:
 
 _SECONDS_FOR_ALL_REPLICAS = 2.0
 
+_LEAST_TOTAL_SECONDS = 10.0
+"""With a shorter total timeout, a count that is merely slow could not make up for the abandoned request."""
+
 
 def with_one_replica_if_slow(query: StagedQuery) -> StageFlow[JsonObject] | None:
     """Answer a query that only counts all objects of classes or tenants. For any other query, return None.
@@ -38,7 +41,9 @@ def with_one_replica_if_slow(query: StagedQuery) -> StageFlow[JsonObject] | None
                 return None
     except INVALID_QUERY:
         return None
-    return _answer(query) if COUNT_OF_ALL_REPLICAS.is_in(query.context.connection.apis.release) else None
+    connection = query.context.connection
+    has_time = connection.timeouts.total is None or connection.timeouts.total >= _LEAST_TOTAL_SECONDS
+    return _answer(query) if has_time and COUNT_OF_ALL_REPLICAS.is_in(connection.apis.release) else None
 
 
 def _counts_all_objects(node: FieldNode) -> bool:

@@ -71,12 +71,12 @@ def test_a_call_reaches_every_match_of_a_small_class(call, missed):
 
 @each_call
 @pytest.mark.usefixtures("_large_class")
-def test_an_index_that_reaches_beyond_the_area_needs_only_one_line_in_the_log(call, caplog):
+def test_an_index_that_reaches_beyond_the_area_warns_once_that_it_may_have_lost_objects(call):
     client = client_that_misses(9, 10)
 
-    assert call(client) == 5
+    with pytest.warns(UserWarning, match="can't check all 10 objects against the geo filter"):
+        assert call(client) == 5
     call(client)
-    assert caplog.text.count("can't check all 10 objects against the geo filter") == 1
 
 
 @each_call

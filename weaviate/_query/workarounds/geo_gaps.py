@@ -61,21 +61,28 @@ class GeoGaps:
         if self._request.among is not None:
             return (yield from self._missed_among(self._request.among))
         size = yield from self._server.count()
-        sample = FEW if self._request.kind == "Aggregate" else MOST_RESULTS  # a count must stay fast
+        is_quick = self._request.kind == "Aggregate" and self._keeps_deleted_places
+        sample = FEW if is_quick else MOST_RESULTS
         if size < sample and (missed := (yield from self._missed_in_class(size))) is not None:
             return missed
         had_room = (yield from self._reaches_beyond_area()) or (yield from self._counts_below_limit())
         if had_room and not (yield from self._sample_shows_gap(sample, size)):
-            self._log_doubt(size)
+            self._report_doubt(size)
             return []
         return (yield from self._missed_in_class(size)) if sample <= size < MOST_RESULTS else None
 
-    def _log_doubt(self, size: int) -> None:
-        """Say once that the result rests on the index. It is probably right, so this is no warning."""
+    @property
+    def _keeps_deleted_places(self) -> bool:
+        """True if a batch delete leaves its places in the index with their links, so that no other place gets lost."""
+        return self._server.has(server_faults.GEO_COUNT)
+
+    def _report_doubt(self, size: int) -> None:
+        """Say once that the result rests on the index: as a warning if deletions break its links, else in the log."""
         name = property_of(self._area)
         problem = server_faults.GEO_AFTER_DELETES.about(name)
         text = f"The client can't check all {size:,} objects against the geo filter, and Weaviate {problem}"
-        self._server.log_once(("geo filter", name, self._request.kind), text)
+        key = "geo filter", name, self._request.kind
+        self._server.say_once(key, text, is_warning=not self._keeps_deleted_places)
 
     def _missed_in_class(self, size: int) -> StageFlow[list[str] | None]:
         """Check the coordinates of all `size` objects. Return None if the server returns fewer in one request."""
@@ -102,7 +109,7 @@ class GeoGaps:
 
     def _counts_below_limit(self) -> StageFlow[bool]:
         """Return True if a count that includes the deleted objects of the area is below the limit of the index."""
-        if not self._server.has(server_faults.GEO_COUNT):
+        if not self._keeps_deleted_places:
             return False
         return (yield from self._server.count(self._area)) < server_faults.GEO_MATCHES
 
