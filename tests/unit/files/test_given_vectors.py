@@ -256,3 +256,8 @@ def test_vectors_under_another_keyword_are_not_lost(books, option):
 def test_unknown_options_without_vectors_still_only_warn(books, option):
     with pytest.warns(UserWarning, match="does not exist and is ignored"):
         assert books.load(ROWS, **option).stored == 3
+
+
+def test_rows_with_repeated_labels_are_not_advised_to_pair_by_index(books):
+    with pytest.raises(UserWarning, match="Check their order"):
+        books.load(FRAME.set_axis([0, 1, 0]), vector=SERIES)

@@ -9,9 +9,9 @@ import weaviate
 ROWS = [{"key": "c1", "title": "first"}]
 MEANT = {
     "tenant": "tenant_name tenantName Tenant TENANT tenants tennant tenatn tenantname for_tenant tenant_id namespace",
-    "if_exists": "if_exist ifExists ifexists if_exsits if_existing on_conflict skip_existing overwrite upsert mode",
-    "uuid": "uuids UUIDs uiud uuid_column uuid_key uuid_fn object_uuid id ids ID id_column idField key primary_key",
-    "columns": "column colums Columns column_names exclude_columns usecols use_cols fields properties",
+    "if_exists": "if_exist ifExists ifexists if_exsits if_existing on_conflict skip_existing overwrite upsert mode on_exists",
+    "uuid": "uuids UUIDs uiud uuid_column uuid_key uuid_fn object_uuid id ids ID id_column idField key primary_key doc_id",
+    "columns": "column colums Columns column_names usecols use_cols fields properties",
     "rename": "renames renamed renmae rename_columns column_mapping",
     "null": "nulls nul NULL null_values nullValue na_values",
 }
@@ -31,6 +31,8 @@ def test_a_keyword_that_resembles_a_deciding_one_is_an_error_that_names_it(books
         ({"vector_col": "title"}, "pass the vectors as vector="),
         ({"dry_run": True}, "import --dry-run"),
         ({"dryRun": True}, "import --dry-run"),
+        ({"exclude_properties": ["title"]}, 'pass rename={"name": None}'),
+        ({"drop_columns": ["title"]}, 'pass rename={"name": None}'),
         ({"nrows": 10}, "pass only the rows"),
         ({"ttl": 60}, "objectTtlConfig"),
     ],

@@ -104,7 +104,8 @@ def warn_of_other_index(argument: object, rows: Any) -> None:
     for name, vectors in given.items():
         if _has_index(vectors) and len(vectors) == len(rows) and not _is_in_order(vectors.index, rows):
             subject = f"vector[{name!r}]" if name else "vector"
-            can_align = vectors.index.is_unique and set(rows.index) <= set(vectors.index)
+            are_unique = vectors.index.is_unique and rows.index.is_unique
+            can_align = are_unique and set(rows.index) <= set(vectors.index)
             advice = "To pair them by index, pass vectors.loc[frame.index]" if can_align else "Check their order"
             warn_caller(
                 f"{subject} has another index than the rows, but vectors are paired with rows by position, so objects "

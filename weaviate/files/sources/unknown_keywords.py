@@ -32,21 +32,36 @@ _OTHER_NAMES = {
         *("skip_existing", "skip_duplicates", "ignore_existing", "ignore_conflicts", "ignore_duplicates"),
         *("overwrite", "overwrite_existing", "replace", "replace_existing", "update_existing"),
     ],
-    "uuid": ["id", "uid", "guid", "key", "primary_key", "pk", "unique_key", "index_col"],
+    "uuid": [
+        "id",
+        "uid",
+        "guid",
+        "key",
+        "primary_key",
+        "pk",
+        "unique_key",
+        "index_col",
+        "object_id",
+        "doc_id",
+        "document_id",
+        "row_id",
+    ],
     "vector": ["embedding", "embed", "emb", "vec"],
-    "null": ["na", "na_values", "missing_values"],
-    "rename": ["mapping", "column_mapping", "column_map", "field_mapping"],
-    "columns": ["usecols", "cols", "names", "fields", "properties", "select", "include", "exclude", "drop"],
+    "null": ["na", "na_value", "missing_value"],
+    "rename": ["mapping", "column_mapping", "column_map", "field_mapping", "field_map", "property_mapping"],
+    "columns": ["usecols", "cols", "names", "fields", "properties", "select", "include"],
+    "drop": ["exclude", "drop"],
     "dry_run": ["dry_run", "dry", "preview", "simulate", "validate_only", "check_only"],
     "where": ["where", "filter"],
     "limit": ["limit", "nrows", "max_rows"],
     "ttl": ["ttl", "time_to_live", "expires_at", "expires_in"],
 }
-"""The names that other libraries have for each instruction. An import has no argument for the last four."""
+"""The names that other libraries have for each instruction. An import has no argument for the last five."""
 
 _ADVICE = {
     "if_exists": ', did you mean \'if_exists\'? It takes "replace" or "skip"',
     "vector": ': pass the vectors as vector=embeddings, or named vectors as vector={"name": embeddings}',
+    "drop": ': to leave out a column, pass rename={"name": None}',
     "dry_run": ": to check a file without writing, run `weaviate-typed import --dry-run`",
     "where": ": pass only the rows that you want to store",
     "limit": ": pass only the rows that you want to store",
@@ -56,6 +71,10 @@ _ADVICE = {
 _WORD = re.compile(r"[A-Z]{2,}s?(?![a-z])|[A-Z]?[a-z]+|[A-Z]")
 _QUALIFIERS = frozenset({"column", "columns", "col", "cols", "field", "key", "name", "function", "func", "fn"})
 """Words that end a keyword without changing its subject, as in `id_column`."""
+
+_OF_EXISTING = frozenset({"exist", "exists", "existing", "duplicate", "duplicates", "conflict", "overwrite"})
+_LEAVE_OUT = frozenset({"drop", "exclude", "ignore", "skip"})
+_COLUMNS = frozenset({"col", "cols", "column", "columns", "field", "fields", "keys", "properties", "property"})
 
 _VECTOR_SETTINGS = ("vectoriz", "vectorindex", "vectorconfig")
 """These settings of a class are spelled like `vector`, but they give no row a vector."""
@@ -93,6 +112,10 @@ def _meaning(keyword: str, value: object) -> str | None:
         return "vector"
     if not words or "".join(words).startswith(_VECTOR_SETTINGS):
         return None
+    if not _OF_EXISTING.isdisjoint(words):
+        return "if_exists"
+    if not _LEAVE_OUT.isdisjoint(words) and not _COLUMNS.isdisjoint(words):
+        return "drop"
     subject = words[:-1] if len(words) > 1 and words[-1] in _QUALIFIERS else words
     for meant in _OTHER_NAMES:
         if _is_other_name("".join(words), meant) or _is_other_name("".join(subject), meant):
