@@ -150,11 +150,19 @@ class _Trial:
         for keys in (self._choices, frozenset(self._keys)):
             narrower = self._with(call.stored - (keys - call.replaced))
             if narrower.error is None:
-                if narrower.replaced >= call.replaced & call.stored:
+                replaces_all = narrower.replaced >= call.replaced & call.stored
+                if replaces_all or (keys is self._choices and self._knows_only_members(call, narrower)):
                     call = narrower
             elif keys is not self._choices and not isinstance(narrower.error, _WRONG_FORM):
                 raise narrower.error
         return call
+
+    def _knows_only_members(self, call: _Call, narrower: _Call) -> bool:
+        """Return True if the class treats its stored choices like any foreign value, as `is not Currency.JPY` does."""
+        row = self._read_again()
+        row.converted.update(dict.fromkeys(call.stored - narrower.stored, object()))
+        foreign = _call(self._class, row, narrower.stored)
+        return foreign.error is None and foreign.replaced == call.replaced
 
     def _any_that_works(self, stored_error: Exception) -> _Call:
         call = self._with(frozenset())

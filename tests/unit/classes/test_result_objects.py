@@ -327,6 +327,21 @@ def test_another_field_may_decide_whether_a_field_is_replaced(read, unit):
     ]
 
 
+def test_a_class_that_tests_for_all_members_but_one_sees_that_member(read):
+    @dataclasses.dataclass
+    class Hit:
+        title: Status
+        word_count: Decimal
+
+        def __post_init__(self):
+            if self.title is not Status.CLOSED:
+                self.word_count = from_cents(self.word_count)
+
+    hits = read(Hit, {"title": "closed"}, {}, {"title": "closed"})
+
+    assert [str(hit.word_count) for hit in hits] == ["1999", "19.99", "1999"]
+
+
 def test_a_class_that_can_only_read_the_stored_value_gets_it(read):
     @dataclasses.dataclass(frozen=True)
     class Hit:
