@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+import re
 import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import count_text
-from weaviate.types import is_mapping
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Collection, Iterator, Mapping
 
 _TIMESTAMPS = {"_creationTimeUnix": "its creation", "_lastUpdateTimeUnix": "its last update"}
-_DURATION_NAMES = frozenset({"defaultttl", "timetolive", "ttl", "ttloffset"})
+_DURATION = re.compile("(default|object)?(ttl|timetolive)(offset|seconds|days)?")
 _UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60))
 
 _FIRST_RIGHT_TIMESTAMP = 10**9
@@ -70,25 +71,53 @@ def duration_text(seconds: int) -> str:
 def check_duration(name: str, given: Mapping[str, Any], stored: Mapping[str, Any], known: Collection[str]) -> None:
     """Raise `ValueError` if `given` turns on or changes a time to live with an unknown key and no duration.
 
-    The unknown key may be meant as the duration, and so may a key beside the section that is named like one. The server
+    The unknown key may be meant as the duration, and so may a key elsewhere that is named like one. The server
     would drop it, and delete objects after 0 seconds or after the stored duration. `stored` is the class that `given`
     is merged into, or {}. `known` has the keys of the section.
     """
     settings = _settings(given)
     before = _settings(stored)
     merged = {key.lower(): value for key, value in (*before.items(), *settings.items())}
-    if not merged.get("enabled") or "defaultttl" in map(str.lower, settings):
+    duration = {key.lower(): value for key, value in settings.items()}.get("defaultttl")
+    if not settings or not merged.get("enabled") or duration:
         return
     understood = {key.lower() for key in (*known, *before)}
-    unknown = [key for key in settings if key.lower() not in understood]
-    unknown += [key for key in given if settings and str(key).replace("_", "").lower() in _DURATION_NAMES]
+    unknown = [key for key in settings if key.lower() not in understood and (duration is None or _is_duration(key))]
+    unknown += _misplaced_durations(given)
     if unknown:
         raise ValueError(
             f"objectTtlConfig of class {name} has no duration, and the server would ignore "
             f"{' and '.join(map(repr, unknown))}, so objects could be deleted at once. Give the duration as "
             "'defaultTtl', in seconds, inside objectTtlConfig: 7776000 is 90 days, and 0 lets objects expire at the "
-            "date in deleteOn"
+            f"date in deleteOn. The keys of that section are {', '.join(sorted(known))}"
         )
+
+
+def check_kept_duration(name: str, changed: Mapping[str, Any], stored: Mapping[str, Any]) -> None:
+    """Raise `ValueError` if an update replaces the duration of a time to live by None, which servers read as 0."""
+    old = TimeToLive.of(stored)
+    if old and old.seconds and TimeToLive.of(changed) and "defaultTtl" not in _settings(changed):
+        raise ValueError(
+            f"defaultTtl of class {name} is None, which the server reads as 0 seconds, so objects could be deleted "
+            'at once. To turn the time to live off, give "enabled": False'
+        )
+
+
+def _is_duration(key: object) -> bool:
+    return _DURATION.fullmatch(str(key).replace("_", "").lower()) is not None
+
+
+def _misplaced_durations(value: Any) -> Iterator[str]:
+    """Yield the keys of a definition, outside of `objectTtlConfig`, that are named like a duration."""
+    if is_list_or_tuple(value):
+        for item in value:
+            yield from _misplaced_durations(item)
+    elif is_mapping(value):
+        for key, item in value.items():
+            if isinstance(item, int | float | str) and _is_duration(key):
+                yield key
+            elif str(key).lower() != "objectttlconfig":
+                yield from _misplaced_durations(item)
 
 
 def _settings(definition: Mapping[str, Any]) -> dict[str, Any]:

@@ -20,6 +20,7 @@ from weaviate._core.definitions import (
     without_references,
 )
 from weaviate._core.marks import marks_of, with_marks
+from weaviate._core.time_to_live import check_kept_duration
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
 from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_class, read_schema, with_aliases
@@ -154,6 +155,7 @@ class AsyncSchema:
             changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
         if "objectTtlConfig" in changes:
+            check_kept_duration(name, definition, stored)
             checks.warn_of_long_ttl(definition)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)

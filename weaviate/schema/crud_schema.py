@@ -19,6 +19,7 @@ from weaviate._core.definitions import (
     without_references,
 )
 from weaviate._core.marks import marks_of, with_marks
+from weaviate._core.time_to_live import check_kept_duration
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
 from weaviate._server.catalog import (
@@ -190,6 +191,7 @@ class Schema:
             changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
         if "objectTtlConfig" in changes:
+            check_kept_duration(name, definition, stored)
             checks.warn_of_long_ttl(definition)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)

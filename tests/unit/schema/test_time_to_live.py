@@ -173,3 +173,25 @@ def test_other_long_durations_do_not_warn(client, start, years):
     client.schema.create_class(ticket(enabled=True, deleteOn=start, defaultTtl=years * YEAR))
 
     assert stored_ttl(client)["defaultTtl"] == years * YEAR
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"invertedIndexConfig": {"defaultTtl": 7776000}},
+        {"properties": [{"name": "at", "dataType": ["date"], "defaultTtl": 7776000}]},
+        {"ttlSeconds": 7776000},
+        {"objectTtlConfig": BY_DATE | {"defaultTtl": 0, "timeToLive": 7776000}},
+    ],
+)
+def test_a_duration_in_any_other_place_is_refused(client, change):
+    with pytest.raises(ValueError, match="could be deleted at once"):
+        client.schema.create_class(ticket(**BY_DATE) | change)
+
+
+def test_none_does_not_turn_a_stored_duration_into_zero(client):
+    client.schema.create_class(ticket(**BY_DATE, defaultTtl=7776000))
+
+    with pytest.raises(ValueError, match='reads as 0 seconds.*"enabled": False'):
+        client.schema.update_config("Ticket", {"objectTtlConfig": {"defaultTtl": None}})
+    client.schema.update_config("Ticket", {"objectTtlConfig": {"enabled": False, "defaultTtl": None}})
