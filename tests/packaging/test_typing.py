@@ -55,7 +55,8 @@ def test_every_name_that_a_released_stub_uses_resolves(stub, tmp_path):
     text = stub.read_text()
     imports = re.findall(r"(?m)^(?:from|import) .*", text)
     names = {line.split()[-1] for line in imports if " weaviate" in line}
-    names |= set(re.findall(r"\b(?:dicts|queries|selected|weaviate|wv)\.[A-Z]\w*", text))
+    modules = "_api_|checker|checks|clients|dicts|entries|queries|selected|weaviate|wv"
+    names |= set(re.findall(rf"\b(?:{modules})\.[A-Z]\w*", text))
     names.discard("_COMPUTED_")  # A default value, which is declared as `Any`.
     imports.append("import weaviate")  # A stub may name `weaviate.Client` in a docstring only.
     tmp_path.joinpath("names.py").write_text("\n".join([*imports, *(f"reveal_type({name})" for name in sorted(names))]))
