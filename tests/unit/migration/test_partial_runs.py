@@ -25,9 +25,9 @@ def refusing(part):
 def test_a_setting_that_half_took_effect_is_named():
     client = weaviate.Client(":memory:")
     client.schema.create_class(NOTE)
-    ttl = {"enabled": True, "deleteOn": "at", "defaultTtl": 0, "timeToLive": 60}
+    ttl = {"enabled": True, "deleteOn": "at", "defaultTtl": 0, "gracePeriod": 60}
 
-    with pytest.warns(UserWarning, match="timeToLive"), pytest.raises(MigrationError) as raised:
+    with pytest.warns(UserWarning, match="gracePeriod"), pytest.raises(MigrationError) as raised:
         client.schema.apply(NOTE | {"objectTtlConfig": ttl})
 
     assert "change objectTtlConfig.enabled from nothing to true" in str(raised.value).partition("took effect")[2]
