@@ -64,10 +64,10 @@ class Case:
 
     def run(self) -> None:
         """One round. A process that fails ends the benchmark with what it wrote."""
-        cpu, started = _cpu_of_children(), time.perf_counter()
+        cpu, started = cpu_of_children(), time.perf_counter()
         done = subprocess.run(self.command, cwd=ROOT, env=clean_environ(), capture_output=True, text=True, check=False)
         self.wall.append(time.perf_counter() - started)
-        self.cpu.append(_cpu_of_children() - cpu)
+        self.cpu.append(cpu_of_children() - cpu)
         self.printed.append(done.stdout)
         if done.returncode:
             sys.exit(f"{self.name} failed:\n{done.stdout}{done.stderr}")
@@ -92,7 +92,8 @@ def above(case: Case, base: Case, what: str = "wall") -> float:
     return 1000 * median(a - b for a, b in zip(mine, theirs, strict=True))
 
 
-def _cpu_of_children() -> float:
+def cpu_of_children() -> float:
+    """The CPU seconds of all child processes that have ended."""
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     return used.ru_utime + used.ru_stime
 
