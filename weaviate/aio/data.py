@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.selections import ItemList, Owner, Result, Selects, Tag
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, Tag
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, V
     from weaviate.classes.relations import ReferenceExpression
@@ -369,7 +369,7 @@ class AsyncDataObject:
     @overload
     def iterate(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[FilteredPages],
@@ -377,7 +377,7 @@ class AsyncDataObject:
     @overload
     def iterate(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactPages],
@@ -439,7 +439,7 @@ class AsyncDataObject:
     @overload
     def export(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[FilteredBatches],
@@ -447,7 +447,7 @@ class AsyncDataObject:
     @overload
     def export(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactBatches],

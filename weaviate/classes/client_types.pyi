@@ -7,8 +7,9 @@ from weaviate_graphql import arguments
 
 from weaviate.async_client import AsyncRestT_co
 from weaviate.classes._typing import by_checker as checker
-from weaviate.classes._typing import checks, dicts, entries, queries
-from weaviate.classes._typing.generated import clients
+from weaviate.classes._typing import checks, dicts, entries, queries, tables
+from weaviate.classes._typing import released_clients as clients
+from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.rest import AsyncRest, Rest
 from weaviate.client import RestT_co
 from weaviate.gql.get import LinkTo
@@ -29,4 +30,6 @@ __all__ = [
     "dicts",
     "entries",
     "queries",
+    "resources",
+    "tables",
 ]

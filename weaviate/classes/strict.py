@@ -46,6 +46,7 @@ __all__ = [
     "Path",
     "Phone",
     "Reference",
+    "Search",
     "Selected",
     "Text",
     "TextList",
@@ -55,7 +56,7 @@ __all__ = [
     "Words",
 ]
 
-Selected = Via = Any
+Search = Selected = Via = Any
 Words = Text
 
 

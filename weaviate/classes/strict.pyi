@@ -5,6 +5,7 @@
   them. `Selected` is `Any` by default: `Article` is any article.
 * Objects behind references get the same union. That is why a tag names its class.
 * Every tag is joined with `Id`. mypy joins unions to a union, but two literals to `str`.
+* `Article[Selected, Search]` also knows which scores its search gives. See `_Scores`.
 * Python can't apply a type variable to arguments, so generated classes have methods that return `Article[...]`.
 """
 
@@ -17,7 +18,7 @@
 import datetime
 import uuid
 from collections.abc import Sequence
-from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, overload
+from typing import Any, Generic, Literal, Never, Protocol, Self, TypeAlias, overload
 
 from typing_extensions import TypeVar
 
@@ -41,6 +42,11 @@ _Nested = TypeVar("_Nested", bound=record.Nested)
 _T = TypeVar("_T")
 _T_co = TypeVar("_T_co", covariant=True)
 _T_contra = TypeVar("_T_contra", contravariant=True)
+_Distance_co = TypeVar("_Distance_co", covariant=True)
+_Certainty_co = TypeVar("_Certainty_co", covariant=True)
+_Score_co = TypeVar("_Score_co", covariant=True)
+_ByKeywords_co = TypeVar("_ByKeywords_co", covariant=True)
+_Grouped_co = TypeVar("_Grouped_co", covariant=True)
 _Item = TypeVar("_Item")
 _Linked_co = TypeVar("_Linked_co", bound=record.Model, covariant=True)
 _Path_co = TypeVar("_Path_co", covariant=True)
@@ -53,11 +59,33 @@ class Id:
 class HasSelected(Generic[Selected]):
     """Add the property to the selection of the query, or annotate the result with its plain class."""
 
-class Model(record.Model, HasSelected[Selected]): ...
+class _Scores(Protocol[_Distance_co, _Certainty_co, _Score_co, _ByKeywords_co, _Grouped_co]):
+    """The types that a search gives these three values, and the subclass after a keyword search, and after grouping.
+
+    The subclasses have no members, so each fits the others. One variable can hold the results of different searches.
+    """
+
+class AllScores(_Scores[float, float, float, NoDistance, NoScore], Protocol): ...
+class NoDistance(_Scores[float | None, float | None, float, NoDistance, NoScores], Protocol): ...
+class NoScore(_Scores[float, float | None, float | None, NoScores, NoScore], Protocol): ...
+class NoScores(_Scores[float | None, float | None, float | None, NoScores, NoScores], Protocol): ...
+
+Search = TypeVar("Search", covariant=True, default=AllScores)
+Next = TypeVar("Next")
+AfterKeywords: TypeAlias = _Scores[object, object, object, Next, object]
+AfterGrouping: TypeAlias = _Scores[object, object, object, object, Next]
+
+class Model(record.Model, HasSelected[Selected], Generic[Selected, Search]):
+    # For the classes of modules that lack these methods
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
+
 class Nested(record.Nested): ...
 
 Generate: TypeAlias = Literal["additional.generate"]
 Rerank: TypeAlias = Literal["additional.rerank_score"]
+Stored: TypeAlias = Literal["additional.vector", "additional.creation_time", "additional.last_update_time"]
+"""The tags of what `iterate` and `export` can return beside the properties."""
 
 class Of(Generic[_T_co]):
     """Carries a type. pyright would widen a bare literal to `str`."""
@@ -309,14 +337,49 @@ class _Sure(Generic[_T, Tag]):
     @overload
     def __get__(self, instance: Of[HasSelected[Tag]], owner: object, /) -> _T: ...
 
+# The same for the values that only some searches give
+
+class _Distance:
+    @overload
+    def __get__(self, instance: Of[HasSelected[WithAdditionalIsMissing]], owner: object, /) -> float | None: ...
+    @overload
+    def __get__(
+        self,
+        instance: Of[Model[Literal["additional.distance"], _Scores[_T, object, object, object, object]]],
+        owner: object,
+        /,
+    ) -> _T: ...
+
+class _Certainty:
+    @overload
+    def __get__(self, instance: Of[HasSelected[WithAdditionalIsMissing]], owner: object, /) -> float | None: ...
+    @overload
+    def __get__(
+        self,
+        instance: Of[Model[Literal["additional.certainty"], _Scores[object, _T, object, object, object]]],
+        owner: object,
+        /,
+    ) -> _T: ...
+
+class _Score:
+    @overload
+    def __get__(self, instance: Of[HasSelected[WithAdditionalIsMissing]], owner: object, /) -> float | None: ...
+    @overload
+    def __get__(
+        self,
+        instance: Of[Model[Literal["additional.score"], _Scores[object, object, _T, object, object]]],
+        owner: object,
+        /,
+    ) -> _T: ...
+
 class AdditionalValues(
     additional._MultiVectorValues[_M, _Vector, _Multi], Of[_T_co], Generic[_M, _T_co, _Vector, _Multi]
 ):
     """The additional values of an object."""
 
-    distance = _Sure[float, Literal["additional.distance"]]()
-    certainty = _Sure[float, Literal["additional.certainty"]]()
-    score = _Sure[float, Literal["additional.score"]]()
+    distance = _Distance()
+    certainty = _Certainty()
+    score = _Score()
     vector = _Value[Sequence[float] | None, Literal["additional.vector"]]()
     explain_score = _Value[str | None, Literal["additional.explain_score"]]()
     creation_time = _Value[datetime.datetime | None, Literal["additional.creation_time"]]()

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.selections import ItemList, Owner, Result, Selects, Tag
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, Tag
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, V
     from weaviate.connect.connection import Connection
@@ -314,11 +314,11 @@ class DataObject:
         read = partial(get_object, identity, name, node_name=node_name, consistency_level=level, tenant=tenant)
         return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
-    # Checkers can't tell that every `Selects` is a class, so they doubt the implementations of `iterate` and `export`.
+    # Checkers can't tell that a `SelectsStored` is a class, so they doubt the implementations of `iterate` and `export`.
     @overload
     def iterate(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[FilteredPages],
@@ -326,7 +326,7 @@ class DataObject:
     @overload
     def iterate(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactPages],
@@ -394,7 +394,7 @@ class DataObject:
     @overload
     def export(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[FilteredBatches],
@@ -402,7 +402,7 @@ class DataObject:
     @overload
     def export(
         self,
-        class_name: Selects[A, V, object, Owner, Tag, Result],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactBatches],

@@ -58,7 +58,7 @@ def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:
     parts = [_nested_class(each, item, is_stub=is_stub) for each in item.nested]
     parts += [*nested_types(item, is_stub=is_stub), *_class(item, is_stub=is_stub)]
     if forward_name(item.identifier) != item.identifier:
-        generic = "[wv.strict.Selected]" if item.is_strict else ""
+        generic = "[wv.strict.Selected, wv.strict.Search]" if item.is_strict else ""
         parts.append(f"{forward_name(item.identifier)}: typing.TypeAlias = {item.identifier}{generic}\n")
     return parts
 
@@ -85,7 +85,8 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
     lines = [f"class {own}(wv.Properties):", f"    additional = {_additional(item)}()"]
     yield "\n".join([*lines, *_properties(item.properties, item, is_stub=is_stub)]) + "\n"
     if item.is_strict:
-        model, path_base = "wv.strict.Model[wv.strict.Selected]", f"wv.strict.Path[wv.R, wv.strict.Via, {own}]"
+        model = "wv.strict.Model[wv.strict.Selected, wv.strict.Search]"
+        path_base = f"wv.strict.Path[wv.R, wv.strict.Via, {own}]"
         step, behind = f"wv.strict.Step[wv.R, {item.identifier}, wv.strict.Via]", f"{path}[wv.R, wv.strict.Via]"
     else:
         model, path_base = "wv.Model", "wv.Path[wv.R]"

@@ -54,12 +54,17 @@ def selection_methods(owner: Class, *, is_stub: bool) -> list[str]:
         return []
     name, default = owner.identifier, f"_{owner.identifier}Properties | wv.strict.Id"
     tag, before, selected = "wv.strict.Tag", "wv.strict.Before", "wv.strict.Selected"
+    next_, search = "wv.strict.Next", "wv.strict.Search"
+    tags = f"tag: wv.strict.Tags[{name}, {tag}]"
     of_class = [
         _method("__tag__", ["cls"], f"wv.strict.Tags[{name}, {default}]"),
         _method("__default__", ["cls"], f"{name}[{default}]"),
-        _method("__select__", ["cls", f"tag: wv.strict.Tags[{name}, {tag}]"], f"{name}[{tag}]"),
+        _method("__select__", ["cls", tags], f"{name}[{tag}]"),
+        _method("__stored__", ["cls", tags], f"{name}[{tag} | wv.strict.Stored]"),
     ]
-    widened = f"{name}[{before} | {tag}]"
+    widening = ["self", f"row: {name}[{before}, {next_}]", f"tag: wv.strict.Of[{tag}]"]
+    by_keywords = f"self: {name}[{before}, wv.strict.AfterKeywords[{next_}]]"
+    grouped = f"self: {name}[{before}, wv.strict.AfterGrouping[{next_}]]"
     links = [
         _method("__linked__", ["self", f"tag: {_tag(owner.name, item)}"], _linked(item))
         for item in owner.properties
@@ -68,9 +73,11 @@ def selection_methods(owner: Class, *, is_stub: bool) -> list[str]:
     return _for_checkers(
         [
             *(line for method in of_class for line in ("@classmethod", *method)),
-            *_method("__widen__", ["self", f"row: {name}[{before}]", f"tag: wv.strict.Of[{tag}]"], widened),
-            *_method("__generated__", ["self"], f"{name}[{selected} | wv.strict.Generate]"),
-            *_method("__reranked__", ["self"], f"{name}[{selected} | wv.strict.Rerank]"),
+            *_method("__widen__", widening, f"{name}[{before} | {tag}, {next_}]"),
+            *_method("__generated__", ["self"], f"{name}[{selected} | wv.strict.Generate, {search}]"),
+            *_method("__reranked__", ["self"], f"{name}[{selected} | wv.strict.Rerank, {search}]"),
+            *_method("__by_keywords__", [by_keywords], f"{name}[{before}, {next_}]"),
+            *_method("__grouped__", [grouped], f"{name}[{before}, {next_}]"),
             *_overloads(links, _method("__linked__", ["self", "tag: str"], "typing.Any"), is_stub=is_stub),
         ]
     )
@@ -127,9 +134,10 @@ def _tag(place: str, item: Property) -> str:
 
 
 def _linked(item: Property) -> str:
-    """Return the type of a cross-reference's targets. They get the same selected tags as the referring object."""
+    """Return the type of a cross-reference's targets. They get the tags of the referring object, and no scores."""
     targets = item.type.removeprefix("Reference[").removesuffix("]").split(" | ")
-    return " | ".join(name if name == "wv.Model" else f"{name}[wv.strict.Selected]" for name in targets)
+    linked = "[wv.strict.Selected, wv.strict.NoScores]"
+    return " | ".join(name if name == "wv.Model" else name + linked for name in targets)
 
 
 def _method(name: str, parameters: Sequence[str], returns: str) -> list[str]:

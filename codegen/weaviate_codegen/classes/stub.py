@@ -38,13 +38,14 @@ _TOP = '''\
 import datetime
 import typing
 from collections.abc import Sequence as _Sequence_
+from typing import Any as _Any_, Never as _Never_, overload as _overload_
 
 from typing_extensions import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
 
 from weaviate import classes as wv
 from weaviate.classes.client_types import UUID as _UUID_, LinkTo as _LinkTo_, SequenceNotStr as _SequenceNotStr_
 from weaviate.classes.client_types import AsyncRestT_co as _AsyncRestT_co_, RestT_co as _RestT_co_
-from weaviate.classes.client_types import checker, checks, clients, dicts, entries, queries
+from weaviate.classes.client_types import checker, checks, dicts, queries, resources, tables
 '''
 _VARIABLES = """\
 _State = _TypeVar_("_State", bound=queries.TenantMissing)

@@ -149,21 +149,22 @@ def _sort() -> list[Form]:
     ]
 
 
-def _bm25() -> list[Form]:
-    query = _reads("TakesKeywords[_Name]", "TakesOperator[_Operator]")
+def _bm25(result: str = "Query") -> list[Form]:
+    query = _reads("TakesKeywords[_Name]", "TakesOperator[_Operator]", result)
+    lenient = _reads("LenientClass", result=result)
     names, operator = "Sequence[_Name | Typed] | None", "_Operator | BuiltDict[Computed] | None"
     any_operator = "dicts.SearchWithOperator[Computed, _String] | None"
     return [
         _written(query, properties=names, search_operator="_Operator | None"),
         _computed(query, properties=names, search_operator=operator),
         _computed(query, properties="BuiltNamesOr[Computed, Typed] | None", search_operator=operator),
-        _computed(_LENIENT, properties="Sequence[str | Typed] | None", search_operator=any_operator),
+        _computed(lenient, properties="Sequence[str | Typed] | None", search_operator=any_operator),
     ]
 
 
-def _hybrid() -> list[Form]:
+def _hybrid(result: str = "Query") -> list[Form]:
     arguments = "TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]"
-    query, names = _reads("TakesHybridKeywords[_Name]", arguments), "Sequence[_Name | Typed] | None"
+    query, names = _reads("TakesHybridKeywords[_Name]", arguments, result), "Sequence[_Name | Typed] | None"
     built = (f"{each} | BuiltDict[Computed]" for each in ("_Targets", "_Search", "_Operator"))
     computed = _options(f"dicts.HybridOptions[_Vector | Computed, {', '.join(built)}]")
     computed["fusion_type"] = "HybridFusion | _Fusion | Computed | None"
@@ -177,7 +178,7 @@ def _hybrid() -> list[Form]:
         _computed(query, properties=names, **computed),
         _computed(query, properties="BuiltNamesOr[Computed, Typed] | None", **computed),
         _computed(
-            _reads("LenientClass", arguments),
+            _reads("LenientClass", arguments, result),
             properties="Sequence[str | Typed] | None",
             fusion_type="HybridFusion | _Fusion | None",
             **_options("dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]"),
@@ -229,13 +230,15 @@ def _selecting_values() -> list[Form]:
 
 
 def _selecting_itself(query: str, row: str) -> list[Form]:
-    """Return the forms of a clause that selects its own result. `query` and `row` are the protocols that compute it."""
+    """Return the forms of a clause that changes the rows by itself. `query` and `row` are the protocols that compute it."""
     return [
         Form(f"checks.{query}[_Self]"),
         *_selecting(f"selections.{row}[selections.Result]", OTHERS),
         Form("", checkers=frozenset(OTHERS), returns="Self"),
     ]
 
+
+_BY_KEYWORDS = _selecting_itself("SelectedSearchesKeywords", "KeywordRow")
 
 _SEARCHES = {
     "with_where": Clause(_where(), "Condition[A]"),
@@ -249,12 +252,16 @@ _SEARCHES = {
 CLAUSES = {
     "Get": {
         **_SEARCHES,
-        "with_bm25": Clause(_bm25(), "Sized[A]"),
-        "with_hybrid": Clause(_hybrid(), "Sized[A]"),
+        "with_bm25": Clause(_bm25("SearchesKeywords"), "Sized[A]", _BY_KEYWORDS),
+        "with_hybrid": Clause(_hybrid("SearchesKeywords"), "Sized[A]", _BY_KEYWORDS),
         "with_sort": Clause(_sort(), "Ordering[A] | AnySort"),
         "with_ask": Clause(_dict(_reads(arguments="TakesAsk[_Dict]"))),
         "with_boost": Clause(_dict(_reads("TakesBoost[_Dict]"))),
-        "with_group_by": Clause(_names(_reads("TakesProperty[_Name]"), "properties"), "Filterable[A]"),
+        "with_group_by": Clause(
+            _names(_reads("TakesProperty[_Name]", result="Groups"), "properties"),
+            "Filterable[A]",
+            _selecting_itself("SelectedGroups", "GroupedRow"),
+        ),
         "with_additional": Clause(_additional(), "checks.AdditionalOf[A]", _selecting_values()),
         "with_generate": Clause(_generate(), "Filterable[A]", _selecting_itself("SelectedGenerates", "GeneratingRow")),
         "with_rerank": Clause(

@@ -27,7 +27,7 @@ _Text = TypeVar("_Text", bound=str)
 )
 
 _PARAMETERS = {"Get": "A, VectorName, Row, OtherText", "Aggregate": "A, VectorName"}
-_RESULTS = {"Get": ("same", "added", "generated", "reranked"), "Aggregate": ("same",)}
+_RESULTS = {"Get": ("same", "added", "generated", "reranked", "by_keywords", "grouped"), "Aggregate": ("same",)}
 """The methods through which the protocols of `checks.pyi` read the result of a clause."""
 
 

@@ -1,7 +1,6 @@
-"""The methods of `TypedClient`: those of the client, with strict enums, and overloads for the classes of a schema.
+"""The signatures of `TypedClient`: those of the client, with strict enums, and with overloads for typed classes.
 
-A method for objects has generic overloads for typed classes, some for each place of a page (see `entries.pyi`), one for
-errors, and one for each argument that may be computed.
+They know no single class. `_typing/tables.pyi` explains what checks a class name in a string.
 """
 
 from __future__ import annotations
@@ -10,30 +9,21 @@ import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.stubs.signatures import Checker, Parameter
+from weaviate_codegen.stubs.signatures import Checker
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
     from weaviate_codegen.stubs.signatures import Signature
 
-PLACES = ("First", "Second", "Third", "Fourth", "Fifth", "Sixth", "Seventh", "Eighth")
+_TENANCIES = ("WithoutTenants", "queries.Ready"), ("WithTenants", "_State")
 
-_READY, _MISSING = "queries.Ready", "queries.TenantMissing"
-_TENANCIES = ("WithoutTenants", _READY), ("WithTenants", "_State")
-_SCHEMA = ("_KnownName", "_MultiTenant", "_Reference", "_KnownVector", "_KnownProperties", "_KnownSelection")
-_QUERIED = "entries.Queried[_Tenancy, _Name, _Selected, _Row, _Metrics, _Checks]"
-_READ = "entries.Read[_Tenancy, _Name, _Where, _Property, _Vector, _Object]"
-_WRITTEN = "entries.Written[_Tenancy, _Name, _Input, _Vector]"
-
-_SELECTED = "_Selected | dicts.Selected"
 _KNOWN_CLASS = "_KnownName | type[Model]"
 _FILE = "str | PathLike[str]"
 _BY_WORDS = "UseHasWordsOrFieldTokenization"
 """The kind of a filter that compares a text by `==` in a `--strict` module."""
 
-_SELECTS = "A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result"
-_VECTORS = "dicts.Vectors[_KnownVector] | None"
+_SELECTION = "selections.Owner, selections.Tag, selections.Result"
 _ENUMS = {
     "backend": "dicts.Backend",
     "consistency_level": "dicts.Level",
@@ -69,87 +59,79 @@ class Methods:
             "DataObject.replace": self._write,
             "DataObject.get": self._get,
             "DataObject.get_by_id": self._get,
-            "DataObject.iterate": self._many,
-            "DataObject.export": self._many,
-            "DataObject.delete": self._of_any_class,
-            "DataObject.exists": self._of_any_class,
-            "Reference.add": self._reference,
-            "Reference.delete": self._reference,
-            "Reference.update": self._reference,
-            "Batch.add_reference": self._reference,
+            "DataObject.iterate": self._read_all,
+            "DataObject.export": self._read_all,
             "Batch.add_data_object": self._write,
-            "Batch.delete_objects": self._many,
-            "Batch.update_objects": self._updates,
+            "Batch.delete_objects": self._change_all,
+            "Batch.update_objects": self._change_all,
             "Batch.import_objects": self._import,
         }
-        written = self._for_objects(definitions, writers[key]) if key in writers else self._for_others(key, definitions)
-        written = [self._reading_names(replace(each, docstring=definitions[-1].docstring)) for each in written]
-        if self._checker is Checker.MYPY and key in writers:
-            # With a plain `self`, mypy would read the names of all classes at each call.
-            return [each.on(each.self_type or "object") for each in written]
-        return written
+        if key in writers:
+            method = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
+            written = list(writers[key](method))
+        elif key in _DEFINITIONS:
+            written = self._definition(definitions[-1], *_DEFINITIONS[key])
+        else:
+            written = self._with_strict_names(definitions) if key != "Schema.exists" else []
+        return [replace(each, docstring=definitions[-1].docstring) for each in written]
 
-    def _for_objects(
-        self, definitions: Sequence[Signature], writer: Callable[[Signature], Iterator[Signature]]
-    ) -> list[Signature]:
-        """Return the overloads of a method that reads or writes the objects of a class."""
-        implementation = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
-        method, by_name = _strict(implementation), implementation.typed(definitions[-2:][0].returns)
-        dicts = ("data_object", "vector") if method.type_of("data_object") else ("where", "properties")
-        computed = list(self._computed(by_name, *dicts))
-        of_any_name = [each for each in computed if each.type_of("class_name") == "Computed"]
-        others = [form for each in computed if each not in of_any_name for form in self._of_written_class(each)]
-        written = list(writer(method))
-        start = self._place_of_unchecked(written)
-        if self._checker is Checker.OTHERS:  # for these, a written name is computed too
-            unchecked = [each.typed(class_name="Unchecked") for each in of_any_name]
-            return [*written[:start], *unchecked, *written[start:], *others, *of_any_name]
-        written += self._for_errors(method)
-        checking = [*written[:start], *of_any_name, *written[start:], *others]
-        return [*self._page_mark(method), *checking, *self._for_editors(method)]
+    # The methods that have no table
 
-    def _page_mark(self, method: Signature) -> Iterator[Signature]:
-        """Yield a first overload that tells mypy that the methods of two pages differ. No call reaches it.
-
-        mypy simplifies the union of these methods at each call. Without this overload, it would compare all overloads
-        of all pages with each other, which takes a minute for 200 classes.
-        """
-        if self._checker is Checker.MYPY:
-            mark = replace(method, parameters=(Parameter("page", "Never", None, is_keyword=True),), returns="_Page")
-            yield mark.on(self._self(page="entries.OneOfSeveral"))
-
-    def _place_of_unchecked(self, written: Sequence[Signature]) -> int:
-        """Return the index of the overload for `unchecked(name)`, which must come before all others that take it.
-
-        It fits every name. It also fits the protocols of typed classes, except in pyright. Editors show the first
-        overload, so that stays first if it needs typed properties.
-        """
-        if self._checker is Checker.MYPY:
-            return 0
-        if self._checker is Checker.OTHERS and self._resource == "Query":
-            return 1 if written[0].type_of("properties") else 0
-        return next((index for index, each in enumerate(written) if "_Name" in str(each)), len(written))
-
-    def _for_others(self, key: str, definitions: Sequence[Signature]) -> list[Signature]:
-        declared, method = list(definitions[:-1] or definitions), _strict(definitions[-1])
-        if key in _DEFINITIONS:
-            name, *types = _DEFINITIONS[key]
-            exact = [method.typed(**{name: type_}) for type_ in types]
-            if self._checker is Checker.MYPY:
-                exact.append(method.typed(class_name=f"{_KNOWN_CLASS} | Rough", **{name: f"{types[-1]} | Either | Or"}))
-            if self._checker is Checker.PYRIGHT and len(method.parameters) == 1:  # so no class name is computed
-                return [*exact[:-1], method.typed(**{name: "ComputedDict[Computed]"}), exact[-1]]
-            return [*exact, *self._computed(definitions[-1], name)]
-        changed = [_strict(each) for each in declared]
-        if changed == declared or key == "Schema.exists":
+    def _with_strict_names(self, definitions: Sequence[Signature]) -> list[Signature]:
+        declared = list(definitions[:-1] or definitions)
+        if [_strict(each) for each in declared] == declared:
             return []
-        if method.type_of("backend"):
-            changed = [each.typed(backend="dicts.Backend | Rough") for each in changed]
-        return [*changed, *(signature for each in declared for signature in self._computed(each))]
+        return [*map(self._strict, declared), *(form for each in declared for form in self._computed(each))]
 
-    # The methods for objects
+    def _definition(self, method: Signature, name: str, *types: str) -> list[Signature]:
+        """Return the overloads of a method that takes the definition of a class or a property as `name`."""
+        strict = _strict(method)
+        exact = [strict.typed(**{name: type_}) for type_ in types]
+        if self._checker is Checker.MYPY:
+            exact.append(strict.typed(class_name=f"{_KNOWN_CLASS} | Rough", **{name: f"{types[-1]} | Either | Or"}))
+        if self._checker is Checker.PYRIGHT and len(method.parameters) == 1:  # so no class name is computed
+            return [*exact[:-1], strict.typed(**{name: "ComputedDict[Computed]"}), exact[-1]]
+        return [*exact, *self._computed(method), self._built(method, name)]
+
+    def _import(self, method: Signature) -> Iterator[Signature]:
+        by_property = method.required_keyword("uuid", "Selectable[A]")
+        yield self._strict(method.typed(class_name="ClassName", uuid="UuidSource"))
+        yield by_property.typed(class_name="type[A]")
+        yield by_property.typed(class_name="_KnownName", uuid="Selectable[Any]")
+        yield method.typed(class_name="Computed").for_computed(self._checker)
+
+    # The methods whose table checks a class name
+
+    def _write(self, method: Signature) -> Iterator[Signature]:
+        by_name = method.typed(
+            data_object=method.type_of("data_object").removesuffix(" | Model"), class_name="ClassName"
+        )
+        by_name = by_name.required_up_to("class_name")
+        if method.name in {"replace", "update"}:
+            by_name = by_name.typed(uuid="UUID").required_up_to("uuid")
+        yield self._with_enums(method.without("class_name").typed(data_object="Model"))
+        yield self._with_enums(by_name)
+        yield from self._computed(method)
+        yield self._built(method, "data_object")
+
+    def _change_all(self, method: Signature) -> Iterator[Signature]:
+        yield from map(self._with_enums, _with_exact(_for_typed_class(method)))
+        by_name = method.replaced("A", "Model" if method.type_of("changes") else "Any").typed(class_name="str")
+        yield self._with_enums(
+            by_name.replaced("Condition[Model]", "Condition[Any]").replaced("Selectable[Model]", "Selectable[Any]")
+        )
+        yield from self._computed(method, *_ENUMS)
+
+    # The methods whose table also has the result for a class name
 
     def _query(self, method: Signature) -> Iterator[Signature]:
+        typed = list(self._typed_query(method))
+        by_name = _left_to_table(method.typed(properties="Properties | None"))
+        # Before the others, this saves time. But editors show the first overload, so that stays a typed one.
+        start = int(self._checker is Checker.PYRIGHT or (self._checker is Checker.OTHERS and method.name == "get"))
+        yield from (*typed[:start], by_name, *typed[start:])
+
+    def _typed_query(self, method: Signature) -> Iterator[Signature]:
         kind, selected = method.name.title(), "Selection[A] | None"
         typed = f"{self._prefix}Typed{kind}"
         types = "A, _Vector" + ", A, Never" * (kind == "Get")
@@ -159,221 +141,84 @@ class Methods:
             class_name = self._class(f"queries.CheckedClass{suffix}[A, _Vector, _Checks]")
             yield method.typed(f"{typed}[{types}, {state}, _Checks]", class_name=class_name, properties=selected)
         yield method.typed(f"{typed}[A]", class_name="type[A]", properties=selected)
-        row = "_Row" if kind == "Get" else "_Metrics"
-        by_name = method.typed(
-            f"queries.{self._prefix}{kind}ByName[_Tenancy, _Name, {row}, _Checks]", class_name="_Name"
-        )
-        for place in PLACES:
-            of_class = by_name.on(self._self(page=f"entries.{place}[{_QUERIED}]"))
-            yield of_class.optional("properties", f"NameSelection[{_SELECTED}]", "...")
-            if kind == "Get" and self._checker is Checker.PYRIGHT:  # see `NameSelection`
-                yield from _with_one_name(of_class)
-        yield self._elsewhere(method)
 
     def _selecting(self, method: Signature) -> Iterator[Signature]:
         """Yield the overloads of `get` that read the selection, for the classes of a `--strict` module."""
         for suffix, state in _TENANCIES:
             query = f"selections.{self._prefix}SelectedGet[A, _Vector, selections.Result, Never, {state}, _Checks]"
-            selects = method.typed(query, class_name=self._class(f"selections.Selects{suffix}[{_SELECTS}]"))
-            yield selects.required("properties", "selections.Items[selections.Owner, selections.Tag]")
+            selects = self._class(f"selections.Selects{suffix}[A, _Vector, _Checks, {_SELECTION}]")
+            items = "selections.Items[selections.Owner, selections.Tag]"
+            yield method.typed(query, class_name=selects).required("properties", items)
             default = f"selections.HasDefault{suffix}[A, _Vector, _Checks, selections.Result]"
             yield method.typed(query, class_name=self._class(default), properties="None")
 
-    def _write(self, method: Signature) -> Iterator[Signature]:
-        method = method.typed(vector=_VECTORS)
-        typed, by_name = method.without("class_name"), method.required_up_to("class_name")
-        if method.name in {"replace", "update"}:
-            by_name = method.typed(uuid="UUID").required_up_to("uuid")
-            yield typed.typed(data_object="Model")  # an object that is changed may know its tenant
-        else:
-            yield typed.typed(data_object="queries.NeedsNoTenant")
-            yield from self._with_tenant(typed.typed(data_object="Model"))
-        others = "PydanticModel" + f" | {_FILE}" * (method.name != "add_data_object")
-        yield from self._of_any_class(by_name.typed(data_object=others, class_name=_KNOWN_CLASS))
-        yield from self._by_name(_WRITTEN, by_name.typed(data_object="_Input", vector="dicts.Vectors[_Vector] | None"))
-        yield self._elsewhere(by_name)
-        # This dict has all properties of the schema. In a generic method, mypy would infer from each of them.
-        known = by_name.typed(data_object="_KnownProperties")
-        yield known.typed(class_name="type[queries.NeedsNoTenant]")
-        yield from self._with_tenant(known.typed(class_name="type[Model]"))
-
     def _get(self, method: Signature) -> Iterator[Signature]:
-        forms = [(method.typed(uuid="UUID").required_up_to("uuid"), "A | None", "_Object | None")]
+        typed = [method.typed("A | None", uuid="UUID").required_up_to("uuid")]
         if method.name == "get":
-            forms.append((method.typed(uuid="None"), "list[A]", "dicts.Page[_Object] | None"))
-        for form, typed, _ in forms:
-            yield from self._of_typed_class(form.typed(typed).required_keyword("class_name", "type[A]"))
-        for form, _, stored in forms:
-            yield from self._by_name(_READ, form.typed(stored))
-        yield self._elsewhere(method)
+            typed.append(method.typed("list[A]", uuid="None"))
+        typed = [each.required_keyword("class_name", "type[A]") for each in typed]
+        yield from self._typed_or_by_name(typed, typed, method)
 
-    def _many(self, method: Signature) -> Iterator[Signature]:
-        for form in _with_exact(_for_typed_class(method)):
-            if method.type_of("properties"):
-                yield from self._with_selection(form)
-            yield from self._of_typed_class(form)
-        types = {
-            "where": "_Where" + " | None" * method.type_of("where").endswith("None"),
-            "vectors": "bool | Sequence[_Vector]",
-            "properties": "Sequence[_Property] | None",
-        }
-        yield from self._by_name(_READ, method.typed(method.returns.replace("Any", "_Object"), **types))
-        yield self._elsewhere(method)
+    def _read_all(self, method: Signature) -> Iterator[Signature]:
+        typed = _for_typed_class(method)
+        selects = self._class(f"selections.SelectsStored[A, _Vector, {_SELECTION}]")
+        selecting = typed.typed(typed.returns.replace("[A]", "[selections.Result]"), class_name=selects)
+        selecting = selecting.required_keyword("properties", "selections.ItemList[selections.Owner, selections.Tag]")
+        forms = [*_with_exact(selecting), *_with_exact(typed)]
+        yield from self._typed_or_by_name(forms, [method.typed(typed.returns, class_name="type[A]")], method)
 
-    def _with_selection(self, method: Signature) -> Iterator[Signature]:
-        """Yield the overloads whose objects know their properties, for the classes of a `--strict` module."""
-        method = method.typed(method.returns.replace("[A]", "[selections.Result]"))
-        method = method.required_keyword("properties", "selections.ItemList[selections.Owner, selections.Tag]")
-        yield method.typed(class_name=self._class(f"selections.SelectsWithoutTenants[{_SELECTS}]"))
-        yield from self._with_tenant(method.typed(class_name=self._class(f"selections.Selects[{_SELECTS}]")))
+    def _typed_or_by_name(
+        self, typed: Sequence[Signature], lenient: Sequence[Signature], method: Signature
+    ) -> Iterator[Signature]:
+        """Yield the overloads of a read. `lenient` has the forms for a typed class and a computed enum value."""
+        by_name = _left_to_table(method)
+        forms = [*typed, by_name]
+        if self._checker is Checker.MYPY:  # `unchecked(name)` fits a typed class too
+            yield by_name.typed(class_name="Computed").required("class_name", "Computed")
+        yield from map(self._with_enums, forms)
+        for each in *lenient, by_name:
+            yield from self._computed(each, *_ENUMS)
 
-    def _updates(self, method: Signature) -> Iterator[Signature]:
-        """Typed objects may know their tenant, so the call needs none."""
-        yield from _with_exact(_for_typed_class(method))
-        changes = re.sub(r"\bA\b", "Model", method.type_of("changes"))
-        by_name = method.replaced("A", "Any").typed(class_name="_Name", changes=changes, where="_Where | None")
-        yield from (by_name.on(self._self(page=f"entries.{place}[{_READ}]")) for place in PLACES)
-        yield self._elsewhere(method)
-
-    def _import(self, method: Signature) -> Iterator[Signature]:
-        by_property = method.required_keyword("uuid", "Selectable[A]")
-        yield from self._of_any_class(method.required("class_name", _KNOWN_CLASS).typed(uuid="UuidSource"))
-        yield from self._of_typed_class(by_property.typed(class_name="type[A]"))
-        yield by_property.typed(class_name="_KnownName", uuid="Selectable[Any]")
-
-    def _reference(self, method: Signature) -> Iterator[Signature]:
-        source = method.parameters[0].name
-        yield method.typed(**{source: "Model"})  # it may know its tenant
-        yield from self._of_any_class(method, source.replace("uuid", "class_name"))
-
-    # Classes and their tenants
-
-    def _by_name(self, entry: str, method: Signature) -> Iterator[Signature]:
-        """Yield the overloads for each place of a page. `method` has the variables of `entry`."""
-        named = method.typed(class_name="_Name")
-        for place in PLACES:
-            page = f"entries.{place}[{entry}]"
-            yield named.on(self._self(page=page.replace("_Tenancy", _READY)))
-            for form in self._given_tenant(named):
-                yield form.on(self._self(page=page.replace("_Tenancy", _MISSING)))
-
-    def _elsewhere(self, method: Signature) -> Signature:
-        """Return the overload for a class that another page checks."""
-        anything = method.typed("Never", **{each.name: "object" for each in method.parameters if "*" not in each.name})
-        return replace(anything.typed(class_name="_Name"), is_async=False).on(
-            self._self(page="entries.Elsewhere[_Name]")
-        )
-
-    def _of_any_class(self, method: Signature, name: str = "class_name") -> Iterator[Signature]:
-        """Without a class, an object may know its tenant."""
-        yield method.typed(**{name: method.type_of(name).replace(_KNOWN_CLASS, "_ReadyClass")})
-        yield from self._given_tenant(method.required(name, _KNOWN_CLASS))
-
-    def _of_typed_class(self, method: Signature) -> Iterator[Signature]:
-        """`method` is generic in `A`."""
-        yield method.replaced("A", "_ClassWithoutTenants")
-        yield from self._with_tenant(method)
-
-    def _with_tenant(self, method: Signature) -> Iterator[Signature]:
-        """A multi-tenant class needs a tenant from the call or from the client."""
-        yield method.on(self._self(_READY))
-        yield from self._given_tenant(method)
-
-    def _given_tenant(self, method: Signature) -> Iterator[Signature]:
-        yield method.required_keyword("tenant", "str | None")
-        positions = [each.name for each in method.parameters if not each.is_keyword]
-        if "tenant" in positions and (self._resource == "Batch" or len(positions) < 5):  # programs pass it by position
-            yield method.required_up_to("tenant")
+    # Strict and computed arguments
 
     def _class(self, protocol: str) -> str:
         """Return the type of a class that fits a protocol. In pyright, `unchecked(name)` would fit the protocol."""
         return f"type[{protocol}]" if self._checker is Checker.PYRIGHT else protocol
 
-    def _self(self, state: str = _MISSING, page: str = "object") -> str:
-        """Return the type of `self` on a client with this state and page. The default state takes both."""
-        if self._checker is Checker.MYPY:  # with the resource's own class, mypy would compare the types twice
-            return f"entries.Resource[{state}, {page}]"
-        return f"{self._prefix}Checked{self._resource}[{state}, Any, {page}]"
+    def _strict(self, method: Signature) -> Signature:
+        """Let a method take only known class names and enum values."""
+        names = [each.name for each in method.parameters if "ClassName" in each.type]
+        return self._with_enums(self._rough(method.replaced("ClassName", _KNOWN_CLASS), names))
 
-    def _reading_names(self, method: Signature) -> Signature:
-        """Let an overload read those names of the whole schema that it uses. Reading the others would cost time."""
-        used = set(re.findall(r"\w+", str(method)))
-        if used.isdisjoint(_SCHEMA):
+    def _with_enums(self, method: Signature) -> Signature:
+        return self._rough(_with_enums(method), list(_ENUMS))
+
+    def _rough(self, method: Signature, names: Sequence[str]) -> Signature:
+        """Let mypy name the wrong value of these parameters. `for_mypy.pyi` explains `Rough`."""
+        if self._checker is not Checker.MYPY:
             return method
-        schema = f"entries.Schema[{', '.join(name if name in used else 'Any' for name in _SCHEMA)}]"
-        return method.on(self._self(_READY if method.self_type else _MISSING, schema))
+        return method.typed(**{name: f"{method.type_of(name)} | Rough" for name in names})
 
-    # Computed arguments and errors
+    def _computed(self, method: Signature, *only: str) -> Iterator[Signature]:
+        """Yield an overload for each checked name, or for `only` these, which takes that name computed.
 
-    def _computed(self, method: Signature, *dicts: str) -> Iterator[Signature]:
-        """Yield an overload for each checked name, and each of these dicts and lists, which takes it computed.
-
-        The other arguments are checked as on a plain client, because they depend on the class.
+        The other arguments are checked as on a plain client.
         """
         strict = _strict(method)
         for item in method.parameters:
-            is_class = item.name == "class_name" and item.type != "None"
-            if not is_class and item.name not in dicts and item.type == strict.type_of(item.name):
-                continue
-            kind = "BuiltDict[Computed]" if item.name in dicts else "Computed"
-            if item.name == "properties" or item.type.startswith("Sequence"):
-                kind = "BuiltNames[Computed]" + " | Computed" * (method.name not in {"export", "iterate"})
-            form = method.required(item.name, kind)
-            if item.name == "data_object" and self._checker is not Checker.OTHERS:
-                form = form.typed(vector=_VECTORS)  # an empty dict fits, though it is not computed
-            if item.name != "class_name":  # the class may be a typed one
-                form = form.typed(method.returns.replace("JsonObject", "Any"))
-            yield form.for_computed(self._checker)
+            if item.type != strict.type_of(item.name) and (not only or item.name in only):
+                kind = "BuiltNames[Computed] | Computed" if item.type.startswith("Sequence") else "Computed"
+                yield method.required(item.name, kind).for_computed(self._checker)
 
-    def _of_written_class(self, method: Signature) -> Iterator[Signature]:
-        """Let an overload for another computed argument ask for the tenant, unless objects may know theirs."""
-        asks = method.type_of("class_name") and method.name != "update_objects"
-        if self._resource == "Query":
-            yield method.typed(f"queries.{self._prefix}UncheckedGet[_State]", class_name="_MultiTenant")
-        elif asks and self._checker is Checker.PYRIGHT:
-            yield method.on(self._self(_READY))
-            optional = " | None" * method.type_of("class_name").endswith("None")
-            method = method.typed(class_name=f"_ReadyClass | type[Model] | queries.ClassOrNoTenant{optional}")
-            method = method.optional("tenant", "str | None | queries.ClassOrNoTenant", "queries.NO_TENANT")
-        yield method
-
-    def _for_errors(self, method: Signature) -> Iterator[Signature]:
-        """Yield an overload for all classes, with which checkers name the wrong argument of a call that fits no other.
-
-        mypy reports the errors of the first overload that fits if literals are strings and type arguments are ignored.
-        """
-        if self._resource == "Query":
-            if self._checker is Checker.MYPY:
-                types = {"class_name": "_KnownName | Rough", "properties": "_KnownSelection | None"}
-                yield method.typed("queries.UnknownClassOrProperty", **types)
-            return
-        subject, *classes = (each.name for each in method.parameters if "class_name" in each.name)
-        types = {name: f"{method.type_of(name)} | Rough" for name in (*_ENUMS, *classes)}
-        types[subject] = "UnknownClassOrWrongPropertiesOrNoTenant | Rough | type[Never]"  # so it accepts no call
-        if method.type_of("data_object"):
-            rough = " | Either | Or" * (self._checker is Checker.MYPY)
-            types |= {"data_object": f"_KnownProperties{rough}", "vector": _VECTORS}
-        yield method.typed(**types).required(subject, types[subject])
-
-    def _for_editors(self, method: Signature) -> Iterator[Signature]:
-        """Yield the overload of `get` from which pyright takes completions and errors. No right call reaches it."""
-        if self._checker is Checker.PYRIGHT and (self._resource, method.name) == ("Query", "get"):
-            given = (
-                Parameter("*args", "_P.args", None, is_keyword=False),
-                Parameter("**kwargs", "_P.kwargs", None, True),
-            )
-            completing = replace(method, parameters=given, returns="queries.UnknownClassOrProperty")
-            yield completing.on(self._self(page="entries.Completes[_P]"))
+    def _built(self, method: Signature, name: str) -> Signature:
+        """Return the overload that takes a dict in a variable as `name`."""
+        return method.required(name, "BuiltDict[Computed]").for_computed(self._checker)
 
 
-def _with_one_name(get: Signature) -> Iterator[Signature]:
-    """Yield the overloads of `get` for a single property name or None.
-
-    At a positional parameter, pyright completes the names of all overloads together. It skips an unpacked tuple.
-    """
-    positional = Parameter("*properties", f"*tuple[{_SELECTED} | None]", None, is_keyword=False)
-    yield replace(get, parameters=(*get.without("properties").parameters, positional))
-    yield get.required_keyword("properties", f"{_SELECTED} | None")
+def _left_to_table(method: Signature) -> Signature:
+    """Return the overload for a class name, whose result comes from the table."""
+    optional = " | None" * method.type_of("class_name").endswith("None")
+    return replace(method.typed("Never", class_name=f"str{optional}"), is_async=False)
 
 
 def _with_exact(method: Signature) -> Iterator[Signature]:
@@ -390,7 +235,10 @@ def _for_typed_class(method: Signature) -> Signature:
 
 
 def _strict(method: Signature) -> Signature:
-    method = method.replaced("ClassName", _KNOWN_CLASS)
+    return _with_enums(method.replaced("ClassName", _KNOWN_CLASS))
+
+
+def _with_enums(method: Signature) -> Signature:
     enums = {
         name: re.sub(r"(ConsistencyLevel \| )?\bstr\b", type_, method.type_of(name)) for name, type_ in _ENUMS.items()
     }

@@ -74,7 +74,7 @@ class Signature:
         if checker is not Checker.PYRIGHT:
             return self
         guards = (Parameter("_" * length, variable, "COMPUTED", is_keyword=True) for length in (1, 2, 3))
-        return replace(self, parameters=tuple(sorted((*self.parameters, *guards), key=lambda item: "*" in item.name)))
+        return replace(self, parameters=tuple(sorted((*self.parameters, *guards), key=lambda item: "**" in item.name)))
 
     def required_up_to(self, name: str) -> Signature:
         """Remove the defaults of a parameter and of those before it."""
@@ -115,7 +115,7 @@ class Signature:
     def __str__(self) -> str:
         parts = [f"self: {self.self_type}" if self.self_type else "self"]
         for item in self.parameters:
-            if item.is_keyword and "*" not in parts and not item.name.startswith("*"):
+            if item.is_keyword and not any(part.startswith("*") for part in (*parts, item.name)):
                 parts.append("*")
             parts.append(str(item))
         return f"{'async ' * self.is_async}def {self.name}({', '.join(parts)}) -> {self.returns}: ..."
@@ -131,7 +131,7 @@ def overloads(signatures: Sequence[Signature], checker: Checker) -> Iterator[str
     for index, signature in enumerate(distinct):
         if len(distinct) > 1:
             yield "    @overload"
-        if checker is Checker.MYPY:
+        if checker is Checker.MYPY or not signature.docstring:
             yield wrap(f"    {signature}")
             continue
         text = signature.docstring if index == 0 else signature.docstring.partition("\n\n")[0]

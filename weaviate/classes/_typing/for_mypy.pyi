@@ -32,6 +32,8 @@ ByChecker = TypeAliasType("ByChecker", _U, type_params=(_T, _U))
 # Strings
 
 Computed = Unchecked
+Unlisted = Unchecked
+AnyArgument: TypeAlias = Never
 COMPUTED: Any
 
 class _OwnClass(Protocol[_T_co]):
@@ -87,6 +89,9 @@ class Only(dict[str, Any], Generic[_Name, _T]):
 Result = TypeVar("Result")
 
 NameSelection: TypeAlias = Sequence[_T] | _T | None
+
+class OneName(Generic[_T]): ...  # `NameSelection` takes it
+
 ItemList: TypeAlias = Sequence[Tagged[_Owner, _Tag]]
 Additions: TypeAlias = (
     Sequence[Added[_Tag, Widens[_Row, Of[_Tag], _Result]]] | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]
@@ -102,6 +107,15 @@ Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
 # solves both as `Never`, and then checks the dict against the TypedDict alone.
 Either = TypeVar("Either", bound=Mapping[Never, Never])
 Or = TypeVar("Or", bound=Mapping[Never, Never])
+
+class _Object(Protocol[_T_co]):
+    def __tenant__(self) -> _T_co: ...
+
+# These take nothing. A string, a class or an object fits them roughly, and the message has their text.
+_AddTenant: TypeAlias = Literal["(add tenant= for a multi-tenant class, or use client.with_options(tenant=...))"]
+ClassNeedsTenant: TypeAlias = _AddTenant | Rough | type[Never]
+ObjectNeedsTenant: TypeAlias = _AddTenant | _Object[Never]
+UnknownClassOrWrongProperties: TypeAlias = Literal["(a class that fits the other arguments)"] | Rough
 
 UnknownClassOrWrongPropertiesOrNoTenant: TypeAlias = Literal[
     "(a class that fits the other arguments, and tenant= if it is multi-tenant)"

@@ -9,7 +9,7 @@ from typing import Any, Generic, Never, Protocol, TypeAlias, TypedDict
 
 from typing_extensions import TypeAliasType, TypeVar
 
-from weaviate.classes._typing.checks import Widens
+from weaviate.classes._typing.checks import Unchecked, Widens
 from weaviate.classes.record import A
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.gql.get import LinkTo
@@ -29,7 +29,9 @@ ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
 # Strings
 
 Computed: TypeAlias = str
+Unlisted: TypeAlias = Unchecked
 COMPUTED: str
+AnyArgument: TypeAlias = Any
 
 # Lists and dicts
 
@@ -56,6 +58,7 @@ class Only(dict[str, Any], Generic[_Name, _T]):
 Result = TypeVar("Result", default=A)  # ty can't compute a selection, so its result is the plain class
 
 NameSelection: TypeAlias = Sequence[_T] | _T | None
+OneName: TypeAlias = _T | None
 ItemList: TypeAlias = Sequence[Tagged[_Owner, _Tag]]
 Additions: TypeAlias = (
     Sequence[Added[_Tag, Widens[_Row, Of[_Tag], _Result]]] | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]
@@ -66,5 +69,6 @@ class HasOwner(Protocol[_T_co]): ...
 # Error messages
 
 Rough: TypeAlias = Never
+UnknownClassOrWrongProperties: TypeAlias = Never
 
 class UnknownClassOrWrongPropertiesOrNoTenant: ...

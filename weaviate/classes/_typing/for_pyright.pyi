@@ -44,7 +44,9 @@ ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
 class _NoStr: ...  # or pyright would widen this constraint to the last
 
 Computed = TypeVar("Computed", Unchecked, LiteralString | ConsistencyLevel | _NoStr, str)
+Unlisted = TypeVar("Unlisted", Unchecked, LiteralString | ConsistencyLevel | _NoStr, str)
 COMPUTED: str
+AnyArgument: TypeAlias = Never
 
 class Variable(Generic[_T]): ...  # `Computed` takes a `str` already
 
@@ -142,6 +144,7 @@ Result = TypeVar("Result")
 # Editors offer the names of all overloads together, so this type hides them. A single name and None have their own
 # overloads: with a union, pyright takes four times as long for each call.
 NameSelection: TypeAlias = _Twice[str | LinkTo | Literal[0], _T]
+OneName: TypeAlias = _T | None
 
 # After an argument with an `Any` inside, as in `Article[Any]`, pyright goes on to try the overloads of all classes.
 # Beside an invariant parameter, a written list gets the declared type of its items, with `_Owner` from `HasOwner`.
@@ -166,4 +169,8 @@ Additions: TypeAlias = (
 
 Rough: TypeAlias = Never
 
-class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
+class AClassThatFitsTheOtherArguments: ...  # editors would offer a literal
+
+UnknownClassOrWrongProperties: TypeAlias = AClassThatFitsTheOtherArguments
+
+class UnknownClassOrWrongPropertiesOrNoTenant: ...

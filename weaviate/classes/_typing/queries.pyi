@@ -33,6 +33,7 @@ _Class = TypeVar("_Class", bound=Model)
 _Name = TypeVar("_Name", bound=str)
 _Vector = TypeVar("_Vector", bound=str)
 _Row = TypeVar("_Row")
+_Client_co = TypeVar("_Client_co", covariant=True)
 _Checks_co = TypeVar("_Checks_co", covariant=True)
 
 class CheckedClass(Protocol[_Class, _Vector, _Checks_co]):
@@ -65,6 +66,16 @@ NO_TENANT: NoTenant
 # An overload for a computed argument asks for the tenant through this variable. pyright solves it with `str` for a
 # class that needs one, and then the default of `tenant` doesn't fit. mypy could not refuse that name and take a `str`.
 ClassOrNoTenant = TypeVar("ClassOrNoTenant", str, NoTenant)  # noqa: PYI001
+
+# The `self` of `with_options`, whose results are classes of the stub
+
+class HasTenantClient(Protocol[_Client_co]):
+    def __with_tenant__(self) -> _Client_co: ...
+
+class HasTypedClient(Protocol[_Client_co]):
+    def __without_tenant__(self) -> _Client_co: ...
+
+# Queries by a class name
 
 class GetByName(GetClausesByName, GetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...

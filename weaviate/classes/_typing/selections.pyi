@@ -45,6 +45,12 @@ class Selects(HasOwner[Owner], Protocol[A, V, _Checks_co, Owner, _Tag_contra, _R
     def __checks__(self) -> _Checks_co: ...
     def __select__(self, tag: Tags[Owner, _Tag_contra], /) -> _Row_co: ...
 
+class SelectsStored(HasOwner[Owner], Protocol[A, V, Owner, _Tag_contra, _Row_co]):
+    """The class in a call of `iterate` or `export`."""
+
+    def __vector_names__(self) -> VectorNames[A, V]: ...
+    def __stored__(self, tag: Tags[Owner, _Tag_contra], /) -> _Row_co: ...
+
 # The same on a `TypedClient`, which tells the classes by their tenants
 
 class HasDefaultWithoutTenants(HasDefault[A, V, _Checks_co, _Row_co], Protocol):
@@ -65,6 +71,12 @@ class GeneratingRow(Protocol[_Row_co]):
 class RerankingRow(Protocol[_Row_co]):
     def __reranked__(self) -> _Row_co: ...
 
+class KeywordRow(Protocol[_Row_co]):
+    def __by_keywords__(self) -> _Row_co: ...
+
+class GroupedRow(Protocol[_Row_co]):
+    def __grouped__(self) -> _Row_co: ...
+
 class SelectedGet(
     TypedGet[A, V, _Row_co, _Other, _State_co, Checks_co], Generic[A, V, _Row_co, _Other, _State_co, Checks_co]
 ):
@@ -75,6 +87,12 @@ class SelectedGet(
     def __added__(self) -> SelectedGet[A, V, A, _Other, _State_co, Checks_co]: ...
     def __generated__(
         self: SelectedGet[A, V, GeneratingRow[Result], _Other, _State_co, Checks_co],
+    ) -> SelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
+    def __by_keywords__(
+        self: SelectedGet[A, V, KeywordRow[Result], _Other, _State_co, Checks_co],
+    ) -> SelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
+    def __grouped__(
+        self: SelectedGet[A, V, GroupedRow[Result], _Other, _State_co, Checks_co],
     ) -> SelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
     def __reranked__(
         self: SelectedGet[A, V, RerankingRow[Result], _Other, _State_co, Checks_co],
@@ -91,6 +109,12 @@ class AsyncSelectedGet(
     def __added__(self) -> AsyncSelectedGet[A, V, A, _Other, _State_co, Checks_co]: ...
     def __generated__(
         self: AsyncSelectedGet[A, V, GeneratingRow[Result], _Other, _State_co, Checks_co],
+    ) -> AsyncSelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
+    def __by_keywords__(
+        self: AsyncSelectedGet[A, V, KeywordRow[Result], _Other, _State_co, Checks_co],
+    ) -> AsyncSelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
+    def __grouped__(
+        self: AsyncSelectedGet[A, V, GroupedRow[Result], _Other, _State_co, Checks_co],
     ) -> AsyncSelectedGet[A, V, Result, _Other, _State_co, Checks_co]: ...
     def __reranked__(
         self: AsyncSelectedGet[A, V, RerankingRow[Result], _Other, _State_co, Checks_co],

@@ -85,6 +85,8 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
     @overload
@@ -266,32 +268,44 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     ) -> _Self: ...
     @overload
     def with_bm25(
+        self: checks.SelectedSearchesKeywords[_Self], query: str, properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
         self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
     ) -> _Unchecked: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
     ) -> _Self: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
     ) -> _Self: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
     ) -> _Self: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
+        vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> _Self: ...
     @overload
     def with_hybrid(
@@ -302,7 +316,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     ) -> _Unchecked: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -312,7 +326,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     ) -> _Self: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -328,7 +342,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     ) -> _Self: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -344,7 +358,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     ) -> _Self: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -409,16 +423,21 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def with_boost(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
     @overload
     def with_group_by(
+        self: checks.SelectedGroups[_Self], properties: Sequence[str | Filterable[A]], groups: int,
+        objects_per_group: int,
+    ) -> _Self: ...
+    @overload
+    def with_group_by(
         self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
     ) -> _Unchecked: ...
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
         groups: int, objects_per_group: int,
     ) -> _Self: ...
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object],
         properties: BuiltNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int,
     ) -> _Self: ...
     @overload
@@ -697,30 +716,31 @@ class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
     ) -> _Self | _Same: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
     ) -> _Self | _Same: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None,
     ) -> _Self | _Same: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
     ) -> _Self | _Same: ...
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
     ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -730,7 +750,7 @@ class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
     ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -745,7 +765,7 @@ class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
     ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -761,7 +781,7 @@ class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
     ) -> _Self | _Same: ...
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
@@ -820,12 +840,12 @@ class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
     def with_boost(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
         objects_per_group: int,
     ) -> _Self | _Same: ...
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: BuiltNamesOr[Computed, Never],
         groups: int, objects_per_group: int,
     ) -> _Self | _Same: ...
     @overload
@@ -914,6 +934,8 @@ class GetClausesByName(_GetClauses[Never]):
     def __added__(self) -> Never: ...
     def __generated__(self) -> Never: ...
     def __reranked__(self) -> Never: ...
+    def __by_keywords__(self) -> Never: ...
+    def __grouped__(self) -> Never: ...
     def copy(self) -> Self: ...  # mypy knows `Self` only in a class that has it in a signature
     with_where = _GetClauses[Self].with_where
     and_where = _GetClauses[Self].and_where

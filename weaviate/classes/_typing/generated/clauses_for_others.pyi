@@ -67,6 +67,8 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
@@ -93,10 +95,12 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName | str]],
     ) -> Self:
         """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+    @overload
     def with_bm25(
-        self, query: str, properties: Sequence[str | Sized[A]] | None = None, *, search_operator: AnyDict | None = None,
+        self: selections.SelectedGet[A, _Vector, selections.KeywordRow[selections.Result], _Text, _State, _Checks],
+        query: str, properties: Sequence[str | Sized[A]] | None = None, *, search_operator: AnyDict | None = None,
         depth: int | None = None,
-    ) -> Self:
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
@@ -105,12 +109,27 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
         the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
         as `id` and `score`, needs no request for the objects."""
+    @overload
+    def with_bm25(
+        self: selections.AsyncSelectedGet[A, _Vector, selections.KeywordRow[selections.Result], _Text, _State, _Checks],
+        query: str, properties: Sequence[str | Sized[A]] | None = None, *, search_operator: AnyDict | None = None,
+        depth: int | None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_bm25(
+        self, query: str, properties: Sequence[str | Sized[A]] | None = None, *, search_operator: AnyDict | None = None,
+        depth: int | None = None,
+    ) -> Self:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
     def with_hybrid(
-        self, query: str, alpha: float | None = None, vector: Vector | None = None,
+        self: selections.SelectedGet[A, _Vector, selections.KeywordRow[selections.Result], _Text, _State, _Checks],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
         **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
-    ) -> Self:
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
         `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
@@ -122,6 +141,23 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
         embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
         A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects."""
+    @overload
+    def with_hybrid(
+        self: selections.AsyncSelectedGet[A, _Vector, selections.KeywordRow[selections.Result], _Text, _State, _Checks],
+        query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
+        **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
+        **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
+    ) -> Self:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
     def with_ask(self, content: Ask | AnyDict) -> Self:
@@ -131,10 +167,23 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
 
         `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
         are `filter`, `numericDecay` and `propertyValue`."""
-    def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
+    @overload
+    def with_group_by(
+        self: selections.SelectedGet[A, _Vector, selections.GroupedRow[selections.Result], _Text, _State, _Checks],
+        properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
         """Group the hits of a search by a property, and return the best hit of each group.
 
         Select `Article.additional.group(...)` to read the other hits."""
+    @overload
+    def with_group_by(
+        self: selections.AsyncSelectedGet[A, _Vector, selections.GroupedRow[selections.Result], _Text, _State, _Checks],
+        properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
+        """Group the hits of a search by a property, and return the best hit of each group."""
+    @overload
+    def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
+        """Group the hits of a search by a property, and return the best hit of each group."""
     @overload
     def with_additional(
         self: selections.SelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
@@ -212,6 +261,8 @@ class GetClausesByName(GetQuery[JsonObject, str]):
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
 
 class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
     def __same__(self) -> Self: ...

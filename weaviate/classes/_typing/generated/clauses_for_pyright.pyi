@@ -89,6 +89,8 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
@@ -276,9 +278,9 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_bm25(
-        self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
+        self: checks.SelectedSearchesKeywords[_Self], query: str, properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
-    ) -> _Unchecked:
+    ) -> _Self:
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
@@ -289,14 +291,20 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         as `id` and `score`, needs no request for the objects."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
+        search_operator: AnyDict | None = None, depth: int | None = None,
+    ) -> _Unchecked:
+        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    @overload
+    def with_bm25(
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
     ) -> _Self:
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -304,7 +312,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -312,7 +320,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.LenientClass, object], query: str,
+        self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -320,11 +328,11 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
     @overload
     def with_hybrid(
-        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
-        properties: Sequence[str | Sized[A]] | None = None,
+        self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
+        vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
-    ) -> _Unchecked:
+    ) -> _Self:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
         `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
@@ -340,6 +348,14 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        **options: Unpack[HybridOptions[VectorName, OtherText]],
+    ) -> _Unchecked:
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+    @overload
+    def with_hybrid(
+        self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | Computed | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
@@ -347,7 +363,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -358,7 +374,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -376,7 +392,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -394,7 +410,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -454,26 +470,32 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
     @overload
     def with_group_by(
-        self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
-    ) -> _Unchecked:
+        self: checks.SelectedGroups[_Self], properties: Sequence[str | Filterable[A]], groups: int,
+        objects_per_group: int,
+    ) -> _Self:
         """Group the hits of a search by a property, and return the best hit of each group.
 
         Select `Article.additional.group(...)` to read the other hits."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
+        self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
+    ) -> _Unchecked:
+        """Group the hits of a search by a property, and return the best hit of each group."""
+    @overload
+    def with_group_by(
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
         groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the hits of a search by a property, and return the best hit of each group."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object],
         properties: ComputedNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the hits of a search by a property, and return the best hit of each group."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object],
         properties: Sequence[_Name | Filterable[A]] | Rough, groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the hits of a search by a property, and return the best hit of each group."""
@@ -641,6 +663,8 @@ class GetClausesByName(GetQuery[JsonObject, str]):
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
         """Return only objects that match a filter.
@@ -775,7 +799,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
     ) -> _Self:
@@ -792,14 +816,14 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         as `id` and `score`, needs no request for the objects."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
         """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
+        self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -807,14 +831,15 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
     @overload
     def with_bm25(
-        self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
+        self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
+        properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
         """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -836,7 +861,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -853,7 +878,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.TakesHybridKeywords[_Name],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
@@ -871,7 +896,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
     @overload
     def with_hybrid(
-        self: checks.Query[
+        self: checks.SearchesKeywords[
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
@@ -919,19 +944,19 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
         objects_per_group: int,
     ) -> _Self:
         """Group the results of a search by a property."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
         groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the results of a search by a property."""
     @overload
     def with_group_by(
-        self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
+        self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
         groups: int, objects_per_group: int,
     ) -> _Self:
         """Group the results of a search by a property."""

@@ -1,0 +1,102 @@
+"""The signatures that refuse a call for a multi-tenant class if it has no tenant.
+
+They take anything for the other parameters. So they are few and short, and so is a checker's message about them.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from weaviate_codegen.stubs.signatures import Checker, Parameter
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from weaviate_codegen.stubs.signatures import Signature
+
+NEEDS_TENANT = {
+    "Batch.add_data_object": "queries.NeedsNoTenant",
+    "Batch.add_reference": "Model",
+    "Batch.delete_objects": None,
+    "Batch.import_objects": None,
+    "DataObject.create": "queries.NeedsNoTenant",
+    "DataObject.delete": None,
+    "DataObject.exists": None,
+    "DataObject.export": None,
+    "DataObject.get": None,
+    "DataObject.get_by_id": None,
+    "DataObject.iterate": None,
+    "DataObject.replace": "Model",
+    "DataObject.update": "Model",
+    "Reference.add": "Model",
+    "Reference.delete": "Model",
+    "Reference.update": "Model",
+}
+"""The methods that ask for a tenant, and the first argument with which they need none.
+
+An object that was read or written knows its tenant. That is why `update_objects` is not here.
+"""
+
+_ARGS = Parameter("*args", "Any", None, is_keyword=False)
+_KWARGS = Parameter("**kwargs", "Any", None, is_keyword=True)
+_DOCSTRING = "A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."
+
+
+def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signature]:
+    """Return the overloads that accept each call of a method that has a tenant or needs none."""
+    anything = method.typed("Never", **{each.name: "Any" for each in method.parameters})
+    anything = replace(anything, is_async=False, docstring=_DOCSTRING)
+    checks = [*_without_tenant(anything, method, NEEDS_TENANT[key], checker), *_with_tenant(anything)]
+    if checker is Checker.MYPY:
+        checks += _for_mypy(anything, NEEDS_TENANT[key])
+    return checks
+
+
+def _without_tenant(anything: Signature, method: Signature, first: str | None, checker: Checker) -> Iterator[Signature]:
+    name = _class_parameter(method)
+    if first:
+        yield _up_to(anything, method.parameters[0].name, first)
+    names = "str" if checker is Checker.OTHERS else "_Untenanted"
+    classes = f"{names} | type[queries.NeedsNoTenant]"
+    if method.type_of(name).endswith("None") and not method.type_of("data_object"):  # an object may know its tenant
+        yield _up_to(anything, name, f"{classes} | None")
+    else:
+        yield _up_to(anything.required_up_to(name), name, classes)
+    if checker is not Checker.OTHERS:
+        computed = "Computed | Variable[_String]" if checker is Checker.MYPY else "Computed"
+        yield _up_to(anything, name, computed, is_required=True).for_computed(checker)
+
+
+def _with_tenant(anything: Signature) -> Iterator[Signature]:
+    yield replace(anything, parameters=(_ARGS, Parameter("tenant", "Any", None, is_keyword=True), _KWARGS))
+    if any(each.name == "tenant" and not each.is_keyword for each in anything.parameters):
+        yield _up_to(anything, "tenant", "Any", is_required=True)
+
+
+def _for_mypy(anything: Signature, first: str | None) -> Iterator[Signature]:
+    """Yield the overloads for a dict in a variable, and those whose parameter mypy names in its message."""
+    for name in "data_object", "where":
+        if anything.type_of(name):  # such a call takes any class name, such as an alias
+            yield _up_to(anything.required(name, "Any"), name, "BuiltDict[Computed]")
+    yield _up_to(anything, _class_parameter(anything), "ClassNeedsTenant", is_required=True)
+    if first == "queries.NeedsNoTenant":
+        yield _up_to(anything, "data_object", "ObjectNeedsTenant")
+
+
+def _class_parameter(method: Signature) -> str:
+    return next(each.name for each in method.parameters if each.name.endswith("class_name"))
+
+
+def _up_to(method: Signature, name: str, type_: str, *, is_required: bool = False) -> Signature:
+    """Give a parameter a type, and take anything after it."""
+    method = method.typed(**{name: type_})
+    index = [each.name for each in method.parameters].index(name)
+    kept = list(method.parameters[: index + 1])
+    if is_required and any(each.default for each in kept[:-1]) and name != "tenant":
+        kept[-1] = replace(kept[-1], is_keyword=True, default=None)
+    elif is_required:
+        kept = [replace(each, default=None) for each in kept]
+    if kept[-1].is_keyword:
+        return replace(method, parameters=(_ARGS, kept[-1], _KWARGS))
+    return replace(method, parameters=(*kept, _ARGS, _KWARGS))

@@ -1,0 +1,2308 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""The clients and their resources. `tables.pyi` explains their methods."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+
+from collections.abc import AsyncIterator
+from collections.abc import Awaitable
+from collections.abc import Callable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
+from os import PathLike
+from typing import Any
+from typing import Generic
+from typing import Literal
+from typing import Never
+from typing import Self
+from typing import TypeVar
+from typing import Unpack
+from typing import overload
+from weaviate import responses
+from weaviate.aio.backup import AsyncBackup
+from weaviate.aio.batch import AsyncBatch
+from weaviate.aio.cluster import AsyncCluster
+from weaviate.aio.data import AsyncDataObject
+from weaviate.aio.data import AsyncReference
+from weaviate.aio.query import AsyncQuery
+from weaviate.aio.schema import AsyncProperty
+from weaviate.aio.schema import AsyncSchema
+from weaviate.aio.typed_queries import AsyncTypedAggregate
+from weaviate.aio.typed_queries import AsyncTypedGet
+from weaviate.async_client import AsyncClient
+from weaviate.async_client import AsyncRestT_co
+from weaviate.backup.backup import Backup
+from weaviate.backup.backup import BackupInfo
+from weaviate.backup.backup_options import BackupLocation
+from weaviate.backup.backup_options import BackupOptions
+from weaviate.backup.backup_options import RestoreOptions
+from weaviate.batch.crud_batch import Batch
+from weaviate.batch.results import ImportResult
+from weaviate.batch.results import UpdateResult
+from weaviate.batch.settings import Callback
+from weaviate.batch.settings import WeaviateErrorRetryConf
+from weaviate.classes._typing import dicts
+from weaviate.classes._typing import queries
+from weaviate.classes._typing import selections
+from weaviate.classes._typing.for_mypy import BuiltDict
+from weaviate.classes._typing.for_mypy import BuiltNames
+from weaviate.classes._typing.for_mypy import ClassNeedsTenant
+from weaviate.classes._typing.for_mypy import Computed
+from weaviate.classes._typing.for_mypy import Either
+from weaviate.classes._typing.for_mypy import ObjectNeedsTenant
+from weaviate.classes._typing.for_mypy import Or
+from weaviate.classes._typing.for_mypy import Rough
+from weaviate.classes._typing.for_mypy import Variable
+from weaviate.classes.expressions import Condition
+from weaviate.classes.expressions import Selectable
+from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
+from weaviate.classes.queries import Selection
+from weaviate.classes.queries import TypedAggregate
+from weaviate.classes.queries import TypedGet
+from weaviate.classes.record import A
+from weaviate.classes.record import Model
+from weaviate.classes.record import Typed
+from weaviate.classes.relations import ReferenceExpression
+from weaviate.client import Client
+from weaviate.client import RestT_co
+from weaviate.cluster.cluster import Cluster
+from weaviate.config import Retry
+from weaviate.data.crud_data import DataObject
+from weaviate.data.export import AsyncExport
+from weaviate.data.export import Export
+from weaviate.data.references.crud_references import Reference
+from weaviate.data.replication import ConsistencyLevel
+from weaviate.files.sources import AsyncObjects
+from weaviate.files.sources import FileOptions
+from weaviate.files.sources import IfExists
+from weaviate.files.sources import Objects
+from weaviate.files.sources import UuidSource
+from weaviate.files.sources import VectorSource
+from weaviate.gql.argument_checker import Where
+from weaviate.gql.query import Query
+from weaviate.gql.selection import Properties
+from weaviate.schema.crud_schema import Schema
+from weaviate.schema.crud_schema import Tenant
+from weaviate.schema.properties.crud_properties import Property
+from weaviate.schema.types import ClassSettings
+from weaviate.schema.types import PropertySettings
+from weaviate.types import AnyDict
+from weaviate.types import ClassName
+from weaviate.types import JsonObject
+from weaviate.types import PydanticModel
+from weaviate.types import TimeoutConfig
+from weaviate.types import UUID
+from weaviate.types import VectorInput
+
+_State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
+_KnownName = TypeVar("_KnownName", bound=str)
+_Vector = TypeVar("_Vector", bound=str)
+_Checks = TypeVar("_Checks")
+_Client = TypeVar("_Client")
+_Reference = TypeVar("_Reference")
+_String = TypeVar("_String")
+_Untenanted = TypeVar("_Untenanted")
+_Aggregates = TypeVar("_Aggregates", covariant=True)
+_Deletes = TypeVar("_Deletes", covariant=True)
+_Exports = TypeVar("_Exports", covariant=True)
+_Gets = TypeVar("_Gets", covariant=True)
+_Iterations = TypeVar("_Iterations", covariant=True)
+_Objects = TypeVar("_Objects", covariant=True)
+_ObjectsOrPages = TypeVar("_ObjectsOrPages", covariant=True)
+_Updates = TypeVar("_Updates", covariant=True)
+_Writes = TypeVar("_Writes", covariant=True)
+
+class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToBatchAddReference(Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
+        **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: ClassNeedsTenant, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+
+class AddTenantToBatchDeleteObjects(Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, class_name: Any, where: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToBatchImportObjects(Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToCreate(Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToDelete(Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToExists(Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToExport(Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToGet(Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **kwargs: Any) -> Never: ...
+
+class AddTenantToGetById(Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **kwargs: Any) -> Never: ...
+
+class AddTenantToIterate(Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToReplace(Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToUpdate(Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+
+class AddTenantToReferenceAdd(Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **kwargs: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceDelete(Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **kwargs: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceUpdate(Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **kwargs: Any,
+    ) -> Never: ...
+
+class CheckedBackup(Backup, Generic[_KnownName]):
+    @overload
+    def create(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
+        **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    def create(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    def create(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    def create(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    def get_create_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    def get_create_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    def restore(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    def restore(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    def restore(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    def restore(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    def get_restore_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    def get_restore_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
+    @overload
+    def get_all(self, backend: Computed) -> list[BackupInfo]: ...
+    @overload
+    def cancel(self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation]) -> None: ...
+    @overload
+    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+    @overload
+    def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> None: ...
+    @overload
+    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+
+class BatchAddDataObject:
+    @overload
+    def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+
+class BatchAddReference(Generic[_KnownName, _Reference]):
+    @overload
+    def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model] | Rough,
+        from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
+        to_object_class_name: _KnownName | type[Model] | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
+        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class BatchImportObjects(Generic[_KnownName]):
+    @overload
+    def __call__(
+        self, objects: Objects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def __call__(
+        self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def __call__(
+        self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def __call__(
+        self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+
+class BatchUpdateObjects:
+    @overload
+    def __call__(
+        self, class_name: type[A], changes: AnyDict | A | Objects, *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], changes: AnyDict | A | Objects, *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def __call__(
+        self, class_name: str, changes: AnyDict | Model | Objects, *,
+        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+
+class BatchDeleteObjects:
+    @overload
+    def __call__(
+        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: dicts.Output | Rough = "minimal", dry_run: bool = False, tenant: str | None = None, *,
+        all: bool = False, exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def __call__(
+        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output | Rough = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def __call__(
+        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
+        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+
+class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    add_data_object: BatchAddDataObject | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    add_reference: BatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
+    import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    update_objects: BatchUpdateObjects | _Updates
+    delete_objects: BatchDeleteObjects | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+
+class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: BatchAddDataObject | _Writes
+    add_reference: BatchAddReference[_KnownName, _Reference]
+    import_objects: BatchImportObjects[_KnownName]
+    delete_objects: BatchDeleteObjects | _Deletes
+
+class CheckedCluster(Cluster, Generic[_KnownName]):
+    @overload
+    def get_nodes_status(
+        self, class_name: _KnownName | type[Model] | None | Rough = None, output: dicts.Output | None | Rough = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    def get_nodes_status(
+        self, class_name: Computed, output: str | None = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    def get_nodes_status(
+        self, class_name: ClassName | None = None, *, output: Computed,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+
+class ReferenceAdd(Generic[_KnownName, _Reference]):
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: Computed, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class ReferenceDelete(Generic[_KnownName, _Reference]):
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: Computed, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class ReferenceUpdate(Generic[_KnownName, _Reference]):
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
+        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
+    delete: ReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
+    update: ReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
+
+class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference]
+    delete: ReferenceDelete[_KnownName, _Reference]
+    update: ReferenceUpdate[_KnownName, _Reference]
+
+class DataObjectCreate:
+    @overload
+    def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+
+class DataObjectUpdate:
+    @overload
+    def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class DataObjectReplace:
+    @overload
+    def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class DataObjectGetById:
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> Never: ...
+
+class DataObjectGet:
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+
+class DataObjectIterate:
+    @overload
+    def __call__(
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Iterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Iterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> Never: ...
+
+class DataObjectExport:
+    @overload
+    def __call__(
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Export[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Export[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> Never: ...
+
+class DataObjectDelete(Generic[_KnownName]):
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class DataObjectExists(Generic[_KnownName]):
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> bool: ...
+
+class CheckedDataObject(
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+):
+    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
+    update: DataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
+    replace: DataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
+    get_by_id: DataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
+    get: DataObjectGet | AddTenantToGet[_Untenanted] | _ObjectsOrPages
+    iterate: DataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
+    export: DataObjectExport | AddTenantToExport[_Untenanted] | _Exports
+    delete: DataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
+    exists: DataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
+    @overload
+    def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: _KnownName | type[Model] | Rough, uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+    @overload
+    def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+
+class ReadyDataObject(
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports]
+):
+    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate | _Writes
+    update: DataObjectUpdate | _Writes
+    replace: DataObjectReplace | _Writes
+    get_by_id: DataObjectGetById | _Objects
+    get: DataObjectGet | _ObjectsOrPages
+    iterate: DataObjectIterate | _Iterations
+    export: DataObjectExport | _Exports
+    delete: DataObjectDelete[_KnownName]
+    exists: DataObjectExists[_KnownName]
+
+class QueryGet(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str, properties: Properties | None = None) -> Never: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithoutTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
+
+class QueryAggregate(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+    ) -> TypedAggregate[A, _Vector, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
+
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates]):
+    get: QueryGet[_State] | _Gets
+    aggregate: QueryAggregate[_State] | _Aggregates
+
+class CheckedProperty(Property, Generic[_KnownName]):
+    @overload
+    def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: _KnownName | type[Model],
+        schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
+    ) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
+    ) -> None: ...
+    @overload
+    def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
+
+class CheckedSchema(Schema, Generic[_KnownName]):
+    property: CheckedProperty[_KnownName]
+    @overload
+    def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
+    @overload
+    def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None: ...
+    @overload
+    def create(self, schema: dicts.SchemaDefinition[_KnownName] | Either | Or) -> None: ...
+    @overload
+    def create(self, schema: BuiltDict[Computed]) -> None: ...
+    @overload
+    def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
+    @overload
+    def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None: ...
+    @overload
+    def create_class(self, schema_class: dicts.ClassDefinition[_KnownName] | Either | Or) -> None: ...
+    @overload
+    def create_class(self, schema_class: BuiltDict[Computed]) -> None: ...
+    @overload
+    def delete_class(self, class_name: _KnownName | type[Model] | Rough) -> None: ...
+    @overload
+    def delete_class(self, class_name: Computed) -> None: ...
+    @overload
+    def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
+    @overload
+    def update_config(
+        self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    def update_config(
+        self, class_name: _KnownName | type[Model] | Rough, config: dicts.ClassDefinition[_KnownName] | Either | Or,
+    ) -> None: ...
+    @overload
+    def update_config(self, class_name: Computed, config: ClassSettings | Mapping[str, Any]) -> None: ...
+    @overload
+    def update_config(self, class_name: ClassName, config: BuiltDict[Computed]) -> None: ...
+    @overload
+    def get(self, class_name: None = None) -> responses.Schema: ...
+    @overload
+    def get(self, class_name: _KnownName | type[Model] | Rough) -> responses.Class: ...
+    @overload
+    def get(self, class_name: Computed) -> responses.Class: ...
+    @overload
+    def get_class_shards(
+        self, class_name: _KnownName | type[Model] | Rough,
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: _KnownName | type[Model] | Rough, status: dicts.ShardStatus | Rough,
+        shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: Computed, status: str, shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: ClassName, status: Computed, shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def add_class_tenants(
+        self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant | str],
+    ) -> None: ...
+    @overload
+    def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    def remove_class_tenants(
+        self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant | str],
+    ) -> None: ...
+    @overload
+    def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    def get_class_tenants(self, class_name: _KnownName | type[Model] | Rough) -> list[Tenant]: ...
+    @overload
+    def get_class_tenants(self, class_name: Computed) -> list[Tenant]: ...
+    @overload
+    def get_class_tenant(self, class_name: _KnownName | type[Model] | Rough, tenant: Tenant | str) -> Tenant | None: ...
+    @overload
+    def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None: ...
+    @overload
+    def tenant_exists(self, class_name: _KnownName | type[Model] | Rough, tenant: Tenant | str) -> bool: ...
+    @overload
+    def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool: ...
+    @overload
+    def update_class_tenants(self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant]) -> None: ...
+    @overload
+    def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None: ...
+
+class CheckedClient(Client[RestT_co]):
+    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
+    @overload
+    def with_options(
+        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self: ...
+
+class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
+    @overload
+    async def create(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
+        **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
+    @overload
+    async def get_all(self, backend: Computed) -> list[BackupInfo]: ...
+    @overload
+    async def cancel(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+    @overload
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+
+class AsyncBatchAddDataObject:
+    @overload
+    async def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str: ...
+
+class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
+    @overload
+    async def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model] | Rough,
+        from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
+        to_object_class_name: _KnownName | type[Model] | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
+        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncBatchImportObjects(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+    ) -> ImportResult: ...
+
+class AsyncBatchUpdateObjects:
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def __call__(
+        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
+        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+
+class AsyncBatchDeleteObjects:
+    @overload
+    async def __call__(
+        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def __call__(
+        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: dicts.Output | Rough = "minimal", dry_run: bool = False, tenant: str | None = None, *,
+        all: bool = False, exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def __call__(
+        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output | Rough = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def __call__(
+        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
+        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+
+class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    add_data_object: AsyncBatchAddDataObject | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    add_reference: AsyncBatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
+    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    update_objects: AsyncBatchUpdateObjects | _Updates
+    delete_objects: AsyncBatchDeleteObjects | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+
+class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: AsyncBatchAddDataObject | _Writes
+    add_reference: AsyncBatchAddReference[_KnownName, _Reference]
+    import_objects: AsyncBatchImportObjects[_KnownName]
+    delete_objects: AsyncBatchDeleteObjects | _Deletes
+
+class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
+    @overload
+    async def get_nodes_status(
+        self, class_name: _KnownName | type[Model] | None | Rough = None, output: dicts.Output | None | Rough = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: Computed, output: str | None = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: ClassName | None = None, *, output: Computed,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+
+class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: Computed, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: Computed, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, *, to_class_name: Computed,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
+        consistency_level: Computed, tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: _KnownName | type[Model] | None | Rough = None,
+        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
+        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
+    add: AsyncReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
+    delete: AsyncReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
+    update: AsyncReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
+
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
+    add: AsyncReferenceAdd[_KnownName, _Reference]
+    delete: AsyncReferenceDelete[_KnownName, _Reference]
+    update: AsyncReferenceUpdate[_KnownName, _Reference]
+
+class AsyncDataObjectCreate:
+    @overload
+    async def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+
+class AsyncDataObjectUpdate:
+    @overload
+    async def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncDataObjectReplace:
+    @overload
+    async def __call__(
+        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncDataObjectGetById:
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> Never: ...
+
+class AsyncDataObjectGet:
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> Never: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> Never: ...
+
+class AsyncDataObjectIterate:
+    @overload
+    def __call__(
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> Never: ...
+
+class AsyncDataObjectExport:
+    @overload
+    def __call__(
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> Never: ...
+
+class AsyncDataObjectDelete(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> None: ...
+
+class AsyncDataObjectExists(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> bool: ...
+
+class AsyncCheckedDataObject(
+    AsyncDataObject,
+    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+):
+    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
+    create: AsyncDataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
+    update: AsyncDataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
+    replace: AsyncDataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
+    get_by_id: AsyncDataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
+    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _ObjectsOrPages
+    iterate: AsyncDataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
+    export: AsyncDataObjectExport | AddTenantToExport[_Untenanted] | _Exports
+    delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
+    exists: AsyncDataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
+    @overload
+    async def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: _KnownName | type[Model] | Rough, uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+    @overload
+    async def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+
+class AsyncReadyDataObject(
+    AsyncCheckedDataObject[
+        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports,
+    ]
+):
+    reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
+    create: AsyncDataObjectCreate | _Writes
+    update: AsyncDataObjectUpdate | _Writes
+    replace: AsyncDataObjectReplace | _Writes
+    get_by_id: AsyncDataObjectGetById | _Objects
+    get: AsyncDataObjectGet | _ObjectsOrPages
+    iterate: AsyncDataObjectIterate | _Iterations
+    export: AsyncDataObjectExport | _Exports
+    delete: AsyncDataObjectDelete[_KnownName]
+    exists: AsyncDataObjectExists[_KnownName]
+
+class AsyncQueryGet(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str, properties: Properties | None = None) -> Never: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithoutTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
+    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
+
+class AsyncQueryAggregate(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
+
+class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates]):
+    get: AsyncQueryGet[_State] | _Gets
+    aggregate: AsyncQueryAggregate[_State] | _Aggregates
+
+class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model],
+        schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
+    ) -> None: ...
+    @overload
+    async def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
+
+class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
+    property: AsyncCheckedProperty[_KnownName]
+    @overload
+    async def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
+    @overload
+    async def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None: ...
+    @overload
+    async def create(self, schema: dicts.SchemaDefinition[_KnownName] | Either | Or) -> None: ...
+    @overload
+    async def create(self, schema: BuiltDict[Computed]) -> None: ...
+    @overload
+    async def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
+    @overload
+    async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None: ...
+    @overload
+    async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName] | Either | Or) -> None: ...
+    @overload
+    async def create_class(self, schema_class: BuiltDict[Computed]) -> None: ...
+    @overload
+    async def delete_class(self, class_name: _KnownName | type[Model] | Rough) -> None: ...
+    @overload
+    async def delete_class(self, class_name: Computed) -> None: ...
+    @overload
+    async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
+    @overload
+    async def update_config(
+        self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    async def update_config(
+        self, class_name: _KnownName | type[Model] | Rough, config: dicts.ClassDefinition[_KnownName] | Either | Or,
+    ) -> None: ...
+    @overload
+    async def update_config(self, class_name: Computed, config: ClassSettings | Mapping[str, Any]) -> None: ...
+    @overload
+    async def update_config(self, class_name: ClassName, config: BuiltDict[Computed]) -> None: ...
+    @overload
+    async def get(self, class_name: None = None) -> responses.Schema: ...
+    @overload
+    async def get(self, class_name: _KnownName | type[Model] | Rough) -> responses.Class: ...
+    @overload
+    async def get(self, class_name: Computed) -> responses.Class: ...
+    @overload
+    async def get_class_shards(
+        self, class_name: _KnownName | type[Model] | Rough,
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    async def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    async def update_class_shard(
+        self, class_name: _KnownName | type[Model] | Rough, status: dicts.ShardStatus | Rough,
+        shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    async def update_class_shard(
+        self, class_name: Computed, status: str, shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    async def update_class_shard(
+        self, class_name: ClassName, status: Computed, shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    async def add_class_tenants(
+        self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant | str],
+    ) -> None: ...
+    @overload
+    async def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    async def remove_class_tenants(
+        self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant | str],
+    ) -> None: ...
+    @overload
+    async def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    async def get_class_tenants(self, class_name: _KnownName | type[Model] | Rough) -> list[Tenant]: ...
+    @overload
+    async def get_class_tenants(self, class_name: Computed) -> list[Tenant]: ...
+    @overload
+    async def get_class_tenant(
+        self, class_name: _KnownName | type[Model] | Rough, tenant: Tenant | str,
+    ) -> Tenant | None: ...
+    @overload
+    async def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None: ...
+    @overload
+    async def tenant_exists(self, class_name: _KnownName | type[Model] | Rough, tenant: Tenant | str) -> bool: ...
+    @overload
+    async def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool: ...
+    @overload
+    async def update_class_tenants(
+        self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant],
+    ) -> None: ...
+    @overload
+    async def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None: ...
+
+class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
+    def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...
+    @overload
+    def with_options(
+        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self: ...
