@@ -88,7 +88,7 @@ def contender(name: str, options: argparse.Namespace) -> Contender:
     if name == "v4":
         return Contender(name, options.v4_python or environment("v4"))
     root: Path = options.checkout.resolve() if name == "ours" else released(options.folder / "release")
-    return Contender(name, Path(sys.executable), [root, root / "generated", root / "codegen"])
+    return Contender(name, options.python.absolute(), [root, root / "generated", root / "codegen"])
 
 
 def released(folder: Path) -> Path:
@@ -156,6 +156,12 @@ def parse_options(temporary: Path) -> argparse.Namespace:
     parser.add_argument("--rounds", type=int, default=3, help="the tables show the median")
     parser.add_argument("--folder", type=Path, default=temporary, help="keeps programs and caches for the next run")
     parser.add_argument("--checkout", type=Path, default=ROOT, help='the checkout that is measured as "ours"')
+    parser.add_argument(
+        "--python",
+        type=Path,
+        default=Path(sys.executable),
+        help="the environment in which checkers find our dependencies; .venv-bench/bin/python has no optional ones",
+    )
     parser.add_argument("--v4-python", type=Path, help="a Python with weaviate-client 4; by default one is installed")
     options = parser.parse_args()
     options.folder = options.folder.resolve()

@@ -43,10 +43,9 @@ if TYPE_CHECKING:
     from weaviate.cluster.cluster import Cluster
     from weaviate.config import Retry
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.http import HttpTranslation
     from weaviate.connect.identity_provider import TransportFactory
-    from weaviate.connect.network import Certificate, Proxies, Verify
     from weaviate.connect.operations import RestApi
+    from weaviate.connect.transport import Certificate, Proxies, Verify
     from weaviate.connect.user_transport import HttpxTransport
     from weaviate.contextionary.crud_contextionary import Contextionary
     from weaviate.data.crud_data import DataObject
@@ -70,7 +69,6 @@ else:
 ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 TransportT = TypeVar("TransportT")
 ApiT_co = TypeVar("ApiT_co", covariant=True)
-HttpT = TypeVar("HttpT", bound="HttpTranslation")
 
 IN_MEMORY = ":memory:"
 
@@ -507,7 +505,7 @@ class ServerArguments:
 
         return self.provider_http(HttpTransport)
 
-    def server_http(self, transport: type[HttpT], config: Config) -> HttpT:
+    def server_http(self, transport: Callable[..., TransportT], config: Config) -> TransportT:
         """Create a transport over HTTP to the server."""
         from weaviate.connect.network import Network
 
@@ -518,7 +516,7 @@ class ServerArguments:
             max_response_bytes=config.max_response_bytes,
         )
 
-    def provider_http(self, transport: type[HttpT]) -> Callable[[ServerUrl], HttpT]:
+    def provider_http(self, transport: Callable[..., TransportT]) -> Callable[[ServerUrl], TransportT]:
         """Return a factory of HTTP transports to identity providers. They don't send the client certificate."""
         from weaviate.connect.identity_provider import MAX_RESPONSE_BYTES
         from weaviate.connect.network import Network

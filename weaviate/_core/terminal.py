@@ -134,22 +134,27 @@ def progress_bar(
     If `wanted` is None, the bar is shown only on a terminal, and only if `rich` is installed. `total` can be a function
     if it is slow to compute. That function is called only if the bar is shown.
     """
-    if not is_shown(wanted):
+    bar = _rich_progress(wanted=wanted) if is_shown(wanted) else None
+    if bar is None:
         yield lambda _: None
         return
+    with bar:
+        task = bar.add_task(title, total=total() if callable(total) else total)
+        yield lambda count: bar.advance(task, count)
+
+
+def _rich_progress(*, wanted: bool | None) -> Any:
+    """Return a `rich.progress.Progress`, or None if rich is missing and nobody asked for a bar."""
     try:
         from rich import console, progress
     except ImportError as error:
         if wanted:
             raise ImportError(f"progress=True needs the package rich: {install_command('progress')}") from error
-        yield lambda _: None
-        return
+        return None
     columns = (
         progress.TextColumn("{task.description}"),
         progress.BarColumn(),
         progress.MofNCompleteColumn(),
         progress.TimeElapsedColumn(),
     )
-    with progress.Progress(*columns, console=console.Console(stderr=True)) as bar:
-        task = bar.add_task(title, total=total() if callable(total) else total)
-        yield lambda count: bar.advance(task, count)
+    return progress.Progress(*columns, console=console.Console(stderr=True))

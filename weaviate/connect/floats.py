@@ -16,8 +16,6 @@ import orjson
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
-    import numpy as np
-    from numpy.typing import NDArray
 
 __all__ = [
     "PackedVector",
@@ -143,7 +141,7 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
         bounds = accumulate((len(vector) // 4 for vector in vectors), initial=0)
         return [numbers[start:end].tolist() for start, end in pairwise(bounds)]
 
-    def through_text(floats: NDArray[np.float32]) -> list[Any]:
+    def through_text(floats: np.ndarray[Any, np.dtype[np.float32]]) -> list[Any]:
         """Find the shortest decimals by writing and parsing JSON, which is slower but works for floats of any size.
 
         Whole numbers become ints, as in the server's JSON.

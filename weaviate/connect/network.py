@@ -6,7 +6,7 @@ import ipaddress
 import os
 import ssl
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, TypeAlias, cast
+from typing import TYPE_CHECKING, cast
 
 from weaviate._core.arguments import check_type, path_text, type_name
 from weaviate.connect.encoding import ServerUrl
@@ -14,14 +14,11 @@ from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Mapping
+    from collections.abc import Generator
 
     import httpx2
 
-    _File: TypeAlias = str | os.PathLike[str]
-    Verify: TypeAlias = bool | _File | ssl.SSLContext
-    Certificate: TypeAlias = _File | tuple[_File, _File] | tuple[_File, _File, str]
-    Proxies: TypeAlias = Mapping[str, str] | str
+    from weaviate.connect.transport import Certificate, Proxies, Verify
 
 _CA_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
 

@@ -19,12 +19,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.http import HttpTransport
 from weaviate.connect.operations import object_or_none
 from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Deadline
 from weaviate.embedded import process
-from weaviate.embedded.download import archive_name, find_binary
 from weaviate.embedded.options import DEFAULT_VERSION, RELEASE, DefaultVersion
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 from weaviate.types import is_object
@@ -165,6 +163,8 @@ class EmbeddedDB:
         return Writer(version, node or f"Embedded_at_{self.options.port}")
 
     def _find_binary(self) -> Path:
+        from weaviate.embedded.download import find_binary
+
         version = self._writer.version
         try:
             return find_binary(version, Path(self.options.binary_path))
@@ -248,9 +248,14 @@ class EmbeddedDB:
             "AUTHENTICATION_APIKEY_USERS": "embedded",
         }
 
+    def _new_transport(self) -> Transport:
+        from weaviate.connect.http import HttpTransport
+
+        return HttpTransport(ServerUrl.parse(self.url), keep_alive=0)
+
     def _wait_until_ready(self) -> None:
         assert self.process is not None
-        transport = HttpTransport(ServerUrl.parse(self.url), keep_alive=0)
+        transport = self._new_transport()
         give_up = time.monotonic() + SECONDS_TO_START
         while time.monotonic() < give_up:
             if self.process.poll() is not None:
@@ -271,7 +276,7 @@ class EmbeddedDB:
         started = self._writer.version
         if "://" not in started:
             headers = () if self.api_key is None else (("authorization", f"Bearer {self.api_key}"),)
-            transport = HttpTransport(ServerUrl.parse(self.url), keep_alive=0)
+            transport = self._new_transport()
             with suppress(WeaviateConnectionError):
                 response = transport.send(replace(META, headers=headers), Deadline(5, 5))
                 version = str((object_or_none(response) or {}).get("version"))
@@ -287,6 +292,8 @@ class EmbeddedDB:
 
     def check_supported_platform(self) -> None:
         """Raise `WeaviateStartUpError` if Weaviate has no binary for this machine."""
+        from weaviate.embedded.download import archive_name
+
         archive_name("")
 
     def ensure_paths_exist(self) -> None:
@@ -301,6 +308,8 @@ class EmbeddedDB:
 
     def ensure_weaviate_binary_exists(self) -> None:
         """Download the binary if it is not in the cache."""
+        from weaviate.embedded.download import find_binary
+
         find_binary(self.options.version, Path(self.options.binary_path))
 
     def wait_till_listening(self) -> None:

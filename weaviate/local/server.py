@@ -37,7 +37,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Generator
 
     from weaviate.connect.transport import Deadline, Request
-    from weaviate.local.routes import Route
 
 PROBES = ("/v1/.well-known/live", "/v1/.well-known/ready")
 WITHOUT_KEY = ("/", "/.well-known/openid-configuration")
@@ -183,7 +182,7 @@ class Server(ServerState):
             raise router(401, problem)
         if route.template.startswith("/graphql") and not self.settings.has_graphql:
             raise Refusal("graphql api is disabled")
-        body = _decode_body(route, content, content_type)
+        body = _decode_body(route.method, route.template, content, content_type, required=route.required)
         request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
         with self._transaction():
             return route.handler(self, request)
@@ -280,13 +279,13 @@ def _message_error(message: str, status: int = 500, code: str = "unknown") -> Re
     return Response(status, {"content-type": "application/json"}, orjson.dumps({"code": code, "message": message}))
 
 
-def _decode_body(route: Route, content: bytes, content_type: str) -> Any:
+def _decode_body(method: str, template: str, content: bytes, content_type: str, *, required: bool) -> Any:
     """Decode the body of a request; None if the operation has no body."""
-    if (shape := body_shape(route.method, route.template)) is None:
+    if (shape := body_shape(method, template)) is None:
         return None
     kind = content_type.partition(";")[0].strip().lower()
     if content and kind not in ("", "application/json", "application/yaml"):
         raise router(415, f"unsupported media type {kind!r}: send application/json")
     if content.strip():
         return decode(content, shape)
-    raise invalid(602, "the request needs a JSON body") if route.required else empty(400)
+    raise invalid(602, "the request needs a JSON body") if required else empty(400)

@@ -14,7 +14,6 @@ import orjson
 
 from weaviate.connect.transport import Response
 from weaviate.local.allowed_hosts import AllowedHosts
-from weaviate.local.grpc_server import GrpcServer
 from weaviate.local.http_server import HttpServer
 from weaviate.local.modules import echo_generator, word_reranker
 from weaviate.local.server import Server
@@ -116,9 +115,16 @@ def serve(
             http.respond, grpc_port = partial(_respond_without_grpc, server), None
         else:
             http.respond = server.respond
-            grpc_port = running.enter_context(GrpcServer(host, grpc_port, server.respond)).port
+            grpc_port = _start_grpc(running, host, grpc_port, server)
         running.enter_context(http.serving())
         yield RunningServer(http.url, host, http.server_address[1], grpc_port)
+
+
+def _start_grpc(running: ExitStack, host: str, port: int, server: Server) -> int:
+    """Answer gRPC calls until `running` is closed. Return the port."""
+    from weaviate.local.grpc_server import GrpcServer
+
+    return running.enter_context(GrpcServer(host, port, server.respond)).port
 
 
 def _respond_without_grpc(server: Server, request: Request) -> Response:

@@ -98,7 +98,7 @@ def test_a_version_that_is_not_there_is_named_with_the_way_to_upgrade(run, folde
     def fail(*_):
         raise WeaviateStartUpError("can't download the embedded server")
 
-    monkeypatch.setattr("weaviate.embedded.database.find_binary", fail)
+    monkeypatch.setattr("weaviate.embedded.download.find_binary", fail)
     (folder / "schema.db").touch()
 
     with pytest.raises(WeaviateStartUpError, match=r"Weaviate 1.23.0 wrote the data in .* pass a version to Embedded"):

@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
     from weaviate._core.tokenization import Analyzer
-    from weaviate.local.storage.packed_postings import PackedPostings
 
 
 OPEN, CLOSED = "READY", "READONLY"
@@ -328,6 +327,14 @@ class Postings(NamedTuple):
         return self.frequencies[at] if at < len(self.documents) and self.documents[at] == document else 0
 
 
+def _pack(texts: Iterable[bytes]) -> tuple[bytes, Callable[[str], tuple[bytes, bytes]]]:
+    """Index texts with numpy. Return their lengths, and the function that takes the postings of a word."""
+    from weaviate.local.storage.packed_postings import PackedPostings
+
+    packed = PackedPostings(texts)
+    return packed.lengths, packed.take
+
+
 class TextIndex:
     """The inverted index of one text property for BM25 searches. `objects` are keyed by document number."""
 
@@ -341,16 +348,14 @@ class TextIndex:
         self.blanks = 0
         """The number of documents with a blank text that damages the index of a real server."""
         self._postings: dict[str, Postings] = {}
-        self._packed: PackedPostings | None = None
+        self._take_packed: Callable[[str], tuple[bytes, bytes]] | None = None
         if len(objects) > FEW:
             with suppress(ImportError):
-                from weaviate.local.storage.packed_postings import PackedPostings
-
-                self._packed = PackedPostings(self._encoded(objects.get(each)) for each in range(max(objects) + 1))
-                self.lengths.frombytes(self._packed.lengths)
+                lengths, self._take_packed = _pack(self._encoded(objects.get(each)) for each in range(max(objects) + 1))
+                self.lengths.frombytes(lengths)
                 self.texts, self.total = len(self.lengths) - self.lengths.count(0), sum(self.lengths)
                 self.blanks = sum(map(self._has_blank, objects.values()))
-        if self._packed is None:
+        if self._take_packed is None:
             for document in sorted(objects):
                 self.add(objects[document])
 
@@ -358,7 +363,7 @@ class TextIndex:
         """Return the documents that contain a word, with its frequencies. The result is empty for an unknown word."""
         found = self._postings.get(word)
         if found is None:
-            documents, frequencies = (b"", b"") if self._packed is None else self._packed.take(word)
+            documents, frequencies = (b"", b"") if self._take_packed is None else self._take_packed(word)
             found = Postings(array("i", documents), array("i", frequencies))
             if documents:
                 self._postings[word] = found
