@@ -9,6 +9,7 @@ from weaviate.async_client import AsyncRestT_co
 from weaviate.classes._typing import by_checker as checker
 from weaviate.classes._typing import checks, dicts, entries, queries, tables
 from weaviate.classes._typing import released_clients as clients
+from weaviate.classes._typing.by_checker import COMPUTED, Computed, NoResult, Unlisted
 from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.rest import AsyncRest, Rest
 from weaviate.client import RestT_co
@@ -16,13 +17,17 @@ from weaviate.gql.get import LinkTo
 from weaviate.types import UUID, SequenceNotStr
 
 __all__ = [
+    "COMPUTED",
     "UUID",
     "AsyncRest",
     "AsyncRestT_co",
+    "Computed",
     "LinkTo",
+    "NoResult",
     "Rest",
     "RestT_co",
     "SequenceNotStr",
+    "Unlisted",
     "arguments",
     "checker",
     "checks",

@@ -70,12 +70,13 @@ class NoDistance(_Scores[float | None, float | None, float, NoDistance, NoScores
 class NoScore(_Scores[float, float | None, float | None, NoScores, NoScore], Protocol): ...
 class NoScores(_Scores[float | None, float | None, float | None, NoScores, NoScores], Protocol): ...
 
-Search = TypeVar("Search", covariant=True, default=AllScores)
+Search = TypeVar("Search", covariant=True, default=_Anything)
+_Search_co = TypeVar("_Search_co", covariant=True, default=AllScores)
 Next = TypeVar("Next")
 AfterKeywords: TypeAlias = _Scores[object, object, object, Next, object]
 AfterGrouping: TypeAlias = _Scores[object, object, object, object, Next]
 
-class Model(record.Model, HasSelected[Selected], Generic[Selected, Search]):
+class Model(record.Model, HasSelected[Selected], Generic[Selected, _Search_co]):
     # For the classes of modules that lack these methods
     def __by_keywords__(self) -> Self: ...
     def __grouped__(self) -> Self: ...

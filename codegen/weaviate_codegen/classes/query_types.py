@@ -58,9 +58,9 @@ def selection_methods(owner: Class, *, is_stub: bool) -> list[str]:
     tags = f"tag: wv.strict.Tags[{name}, {tag}]"
     of_class = [
         _method("__tag__", ["cls"], f"wv.strict.Tags[{name}, {default}]"),
-        _method("__default__", ["cls"], f"{name}[{default}]"),
-        _method("__select__", ["cls", tags], f"{name}[{tag}]"),
-        _method("__stored__", ["cls", tags], f"{name}[{tag} | wv.strict.Stored]"),
+        _method("__default__", ["cls"], f"{name}[{default}, wv.strict.AllScores]"),
+        _method("__select__", ["cls", tags], f"{name}[{tag}, wv.strict.AllScores]"),
+        _method("__stored__", ["cls", tags], f"{name}[{tag} | wv.strict.Stored, wv.strict.NoScores]"),
     ]
     widening = ["self", f"row: {name}[{before}, {next_}]", f"tag: wv.strict.Of[{tag}]"]
     by_keywords = f"self: {name}[{before}, wv.strict.AfterKeywords[{next_}]]"

@@ -45,6 +45,8 @@ from typing_extensions import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, 
 from weaviate import classes as wv
 from weaviate.classes.client_types import UUID as _UUID_, LinkTo as _LinkTo_, SequenceNotStr as _SequenceNotStr_
 from weaviate.classes.client_types import AsyncRestT_co as _AsyncRestT_co_, RestT_co as _RestT_co_
+from weaviate.classes.client_types import COMPUTED as _COMPUTED_, Computed as _Computed_, Unlisted as _Unlisted_
+from weaviate.classes.client_types import NoResult as _NoResult_
 from weaviate.classes.client_types import checker, checks, dicts, queries, resources, tables
 '''
 _VARIABLES = """\

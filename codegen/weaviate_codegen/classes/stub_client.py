@@ -75,7 +75,8 @@ def _resources_for_objects(prefix: str, *, is_ready: bool) -> Iterator[str]:
     """Yield the resources that have tables. A client is ready if it has a tenant, or if no class needs one."""
     kind, state = ("Ready", "queries.Ready") if is_ready else ("Checked", "queries.TenantMissing")
     names = "_KnownName, _NameWithoutTenants, _ReferenceName"
-    reads = ", ".join(f"_{prefix}{table}" for table in ("Objects", "ObjectsOrPages", "Iterations", "Exports"))
+    reads = ", ".join(f"_{prefix}{table}" for table in ("Objects", "Iterations", "Exports"))
     yield f"    batch: resources.{prefix}{kind}Batch[{names}, _Writes, _Deletes, _Updates]"
     yield f"    data_object: resources.{prefix}{kind}DataObject[{names}, _Writes, {reads}]"
-    yield f"    query: resources.{prefix}CheckedQuery[{state}, _{prefix}Gets[{state}], _{prefix}Aggregates[{state}]]"
+    queries = f"_{prefix}Gets[{state}], _{prefix}Aggregates[{state}]"
+    yield f"    query: resources.{prefix}CheckedQuery[{state}, {queries}, _Selections]"

@@ -17,19 +17,20 @@ _REST = f"*args: _Any_, {_OPTIONS}"
 _ANY_CALL = "*args: checker.AnyArgument, **options: checker.AnyArgument"
 _TYPED = "class_name: type[wv.Model]"
 _UNKNOWN = "class_name: checker.UnknownClassOrWrongProperties"
-_BUILT = "checker.BuiltDict[checker.Computed]"
+_BUILT = "checker.BuiltDict[_Computed_]"
 _BEFORE_CLASS = "additional_properties: _Any_ = ..., with_vector: _Any_ = ..."
 """The parameters of `get` and `get_by_id` between the uuid and the class."""
 
 
 def _guards(variable: str) -> str:
     """Return the keywords of a row for a computed argument. `for_pyright.pyi` explains them."""
-    return ", ".join(f"{'_' * length}: checker.{variable} = checker.COMPUTED" for length in (1, 2, 3))
+    return ", ".join(f"{'_' * length}: _{variable}_ = _COMPUTED_" for length in (1, 2, 3))
 
 
-_UNLISTED = "class_name: checker.Unlisted"
+_UNLISTED = "class_name: _Unlisted_"
 _UNLISTED_REST = f"*args: _Any_, {_guards('Unlisted')}, {_OPTIONS}"
 _COMPUTED_OPTIONS = f"{_guards('Computed')}, {_OPTIONS}"
+_COMPUTED_SELECTION = f"properties: checker.BuiltNames[_Computed_] | _Computed_, *, {_COMPUTED_OPTIONS}"
 
 
 class Tables:
@@ -43,39 +44,38 @@ class Tables:
         # pyright solves this variable with the names of the given class. A variable needs at least two choices.
         choices = [f"{literal([item.name])} | {self._name(item, 'Property')}" for item in self._classes]
         yield f'_ClassAndProperties = _TypeVar_("_ClassAndProperties", {", ".join([*choices, "bytes", "int"])})\n'
+        yield _table("_Selections", self._selections())
         yield _table("_Writes", self._writes())
         yield _table("_Deletes", self._deletes())
         yield _table("_Updates", self._updates())
         for prefix in "", "Async":
             yield _table(f"_{prefix}Gets(typing.Generic[_State])", self._gets(prefix))
             yield _table(f"_{prefix}Aggregates(typing.Generic[_State])", self._aggregates(prefix))
-            yield _table(f"_{prefix}Objects", self._objects(prefix, with_pages=False))
-            yield _table(f"_{prefix}ObjectsOrPages", self._objects(prefix, with_pages=True))
+            yield _table(f"_{prefix}Objects", self._objects(prefix))
             yield _table(f"_{prefix}Iterations", self._readers(f"tables.{prefix}Iterator", with_vectors=False))
             yield _table(f"_{prefix}Exports", self._readers(f"tables.{prefix}Export", with_vectors=True))
 
     def _gets(self, prefix: str) -> Iterator[str]:
         plain, unknown = f"tables.{prefix}GetBuilder", "queries.UnknownClassOrProperty"
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> {plain}"
-        yield f"({_TYPED}, {_REST}) -> _Never_"
+        yield f"({_TYPED}, {_REST}) -> _NoResult_"
         for item in self._classes:
-            names = f"checker.NameSelection[{self._selected(item)}]"
+            names = f"checker.WrittenNames[{self._name(item, 'Property')}]"
             yield f"({_named(item)}, properties: {names} = ..., {_OPTIONS}) -> {self._query(item, f'{prefix}Get')}"
-        for item in self._classes:  # see `NameSelection`
-            one, query = f"checker.OneName[{self._selected(item)}]", self._query(item, f"{prefix}Get")
-            yield f"({_named(item)}, *properties: *tuple[{one}], {_OPTIONS}) -> {query}"
-            yield f"({_named(item)}, *, properties: {one}, {_OPTIONS}) -> {query}"
         reported = "class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough]"
         yield f"({reported}, properties: _KnownSelection | None = None, {_OPTIONS}) -> {unknown}"
-        computed = f"properties: checker.BuiltNames[checker.Computed] | checker.Computed, *, {_COMPUTED_OPTIONS}"
-        yield f"(class_name: _MultiTenantName, {computed}) -> queries.{prefix}UncheckedGet[_State]"
-        yield f"(class_name: str, {computed}) -> {plain}"
+        yield f"(class_name: _MultiTenantName, {_COMPUTED_SELECTION}) -> queries.{prefix}UncheckedGet[_State]"
+        yield f"(class_name: str, {_COMPUTED_SELECTION}) -> {plain}"
         yield f"({_ANY_CALL}) -> {plain}"
-        completing = "_Sequence_[_ClassAndProperties] | _ClassAndProperties"  # pyright completes names from this row
-        yield f"(class_name: checker.ByChecker[_ClassAndProperties, _Never_], properties: {completing}) -> {unknown}"
 
-    def _selected(self, item: Class) -> str:
-        return f"{self._name(item, 'Property')} | dicts.Selected"
+    def _selections(self) -> Iterator[str]:
+        """Yield the rows with which pyright checks and completes the properties of `get`."""
+        # If the type of a list has an `Any` inside, as in `Article[Any]`, pyright goes on to try all other rows.
+        yield f"({_TYPED}, properties: list[object] | object = ..., {_OPTIONS}) -> _NoResult_"
+        yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
+        yield f"(class_name: str, {_COMPUTED_SELECTION}) -> _NoResult_"
+        one = "_ClassAndProperties | dicts.Selected"
+        yield f"(class_name: _ClassAndProperties, properties: _Sequence_[{one}] | {one} | None = ..., {_OPTIONS}) -> _NoResult_"
 
     def _query(self, item: Class, kind: str) -> str:
         return f"{self._name(item, kind)}[{'_State' if item.multi_tenant else 'queries.Ready'}]"
@@ -83,7 +83,7 @@ class Tables:
     def _aggregates(self, prefix: str) -> Iterator[str]:
         plain = f"tables.{prefix}AggregateBuilder"
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> {plain}"
-        yield f"({_TYPED}, {_OPTIONS}) -> _Never_"
+        yield f"({_TYPED}, {_OPTIONS}) -> _NoResult_"
         for item in self._classes:
             yield f"({_named(item)}, {_OPTIONS}) -> {self._query(item, f'{prefix}Aggregate')}"
         yield f"({_ANY_CALL}) -> {plain}"
@@ -94,42 +94,44 @@ class Tables:
             return f"uuid: _Any_ = ..., vector: dicts.Vectors[{vectors}] | None = ..., {_REST}"
 
         known = rest("_KnownVector")
-        yield f"(data_object: tables.NoDict, class_name: _KnownClass = ..., {known}) -> _Never_"
-        yield f"(data_object: _Any_, {_UNLISTED}, {_UNLISTED_REST}) -> _Never_"
+        yield f"(data_object: tables.NoDict, class_name: _KnownClass = ..., {known}) -> _NoResult_"
+        yield f"(data_object: _Any_, {_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
         for item in self._classes:
             # In a class that has both kinds, "" is the vector without a name.
             unnamed = [""] if item.settings.get("vectorIndexType") or not item.vectors else []
             vectors = literal([*item.vectors, *unnamed])
-            yield f"(data_object: {self._name(item, 'Input')}, {_named(item)}, {rest(vectors)}) -> _Never_"
-        yield f"(data_object: _KnownProperties, {_TYPED}, {known}) -> _Never_"
+            yield f"(data_object: {self._name(item, 'Input')}, {_named(item)}, {rest(vectors)}) -> _NoResult_"
+        yield f"(data_object: _KnownProperties, {_TYPED}, {known}) -> _NoResult_"
         reported = "checker.ByChecker[_KnownProperties, _KnownProperties | checker.Either | checker.Or]"
-        yield f"(data_object: {reported}, {_UNKNOWN}, {known}) -> _Never_"
+        yield f"(data_object: {reported}, {_UNKNOWN}, {known}) -> _NoResult_"
         # An empty dict fits this row, though it is not computed. So the row checks the vectors.
         built = known.replace(_OPTIONS, _COMPUTED_OPTIONS)
-        yield f"(data_object: {_BUILT}, class_name: _Any_, {built}) -> _Never_"
-        yield f"(*args: _Any_, vector: {_BUILT}, {_COMPUTED_OPTIONS}) -> _Never_"
-        yield f"({_ANY_CALL}) -> _Never_"
+        yield f"(data_object: {_BUILT}, class_name: _Any_, {built}) -> _NoResult_"
+        yield f"(*args: _Any_, vector: {_BUILT}, {_COMPUTED_OPTIONS}) -> _NoResult_"
+        yield f"({_ANY_CALL}) -> _NoResult_"
 
     def _deletes(self) -> Iterator[str]:
-        yield f"({_TYPED}, {_REST}) -> _Never_"
-        yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _Never_"
+        yield f"({_TYPED}, {_REST}) -> _NoResult_"
+        yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
         for item in self._classes:
-            yield f"({_named(item)}, where: {self._name(item, 'Where')}, {_REST}) -> _Never_"
-        yield f"({_UNKNOWN}, {_REST}) -> _Never_"
-        yield f"(class_name: str, where: {_BUILT}, *args: _Any_, {_COMPUTED_OPTIONS}) -> _Never_"
-        yield f"({_ANY_CALL}) -> _Never_"
+            yield f"({_named(item)}, where: {self._name(item, 'Where')}, {_REST}) -> _NoResult_"
+        yield f"({_UNKNOWN}, {_REST}) -> _NoResult_"
+        yield f"(class_name: str, where: {_BUILT}, *args: _Any_, {_COMPUTED_OPTIONS}) -> _NoResult_"
+        yield f"({_ANY_CALL}) -> _NoResult_"
 
     def _updates(self) -> Iterator[str]:
-        yield f"({_TYPED}, {_REST}) -> _Never_"
-        yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _Never_"
+        yield f"({_TYPED}, {_REST}) -> _NoResult_"
+        yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
         for item in self._classes:
             where = f"where: {self._name(item, 'Where')} | None = ..."
-            yield f"({_named(item)}, *args: _Any_, {where}, {_OPTIONS}) -> _Never_"
-        yield f"({_UNKNOWN}, {_REST}) -> _Never_"
-        yield f"(class_name: str, *args: _Any_, where: {_BUILT} | None, {_COMPUTED_OPTIONS}) -> _Never_"
-        yield f"({_ANY_CALL}) -> _Never_"
+            yield f"({_named(item)}, *args: _Any_, {where}, {_OPTIONS}) -> _NoResult_"
+        yield f"({_UNKNOWN}, {_REST}) -> _NoResult_"
+        yield f"(class_name: str, *args: _Any_, where: {_BUILT} | None, {_COMPUTED_OPTIONS}) -> _NoResult_"
+        yield f"({_ANY_CALL}) -> _NoResult_"
 
-    def _objects(self, prefix: str, *, with_pages: bool) -> Iterator[str]:
+    def _objects(self, prefix: str) -> Iterator[str]:
+        """Yield the rows of `get` and `get_by_id`."""
+
         def row(uuid: str, class_name: str, result: str, rest: str = _REST) -> str:
             result = f"tables.Awaited[{result} | None]" if prefix else f"{result} | None"
             return f"({uuid}, {_BEFORE_CLASS}, {class_name} = ..., {rest}) -> {result}"
@@ -137,18 +139,17 @@ class Tables:
         any_uuid, plain = "uuid: _Any_ = ...", "tables.JsonObject"
         yield row(any_uuid, "class_name: None", plain)
         yield row(any_uuid, _UNLISTED, plain, _UNLISTED_REST)
-        yield f"(*args: _Any_, {_TYPED}, {_OPTIONS}) -> _Never_"
+        yield f"(*args: _Any_, {_TYPED}, {_OPTIONS}) -> _NoResult_"
         for item in self._classes:
             yield row("uuid: _UUID_", _named(item), self._name(item, "Object"))
-            if with_pages:
-                yield row("uuid: None = ...", _named(item), f"dicts.Page[{self._name(item, 'Object')}]")
+            yield row("uuid: None = ...", _named(item), f"dicts.Page[{self._name(item, 'Object')}]")
         yield row(any_uuid, _UNKNOWN, plain)
         yield f"({_ANY_CALL}) -> {f'tables.Awaited[{plain} | None]' if prefix else f'{plain} | None'}"
 
     def _readers(self, reader: str, *, with_vectors: bool) -> Iterator[str]:
         """Yield the rows of `iterate` or `export`."""
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> {reader}[tables.JsonObject]"
-        yield f"({_TYPED}, {_OPTIONS}) -> _Never_"
+        yield f"({_TYPED}, {_OPTIONS}) -> _NoResult_"
         for item in self._classes:
             keywords = [
                 f"where: {self._name(item, 'Where')} | None = ...",
@@ -157,7 +158,7 @@ class Tables:
             ]
             yield f"({_named(item)}, *, {', '.join(keywords)}, {_OPTIONS}) -> {reader}[{self._name(item, 'Object')}]"
         yield f"({_UNKNOWN}, {_OPTIONS}) -> {reader}[_Any_]"
-        for computed in f"where: {_BUILT} | None", "properties: checker.BuiltNames[checker.Computed]":
+        for computed in f"where: {_BUILT} | None", "properties: checker.BuiltNames[_Computed_]":
             yield f"(class_name: str, *, {computed}, {_COMPUTED_OPTIONS}) -> {reader}[_Any_]"
         yield f"({_ANY_CALL}) -> {reader}[tables.JsonObject]"
 

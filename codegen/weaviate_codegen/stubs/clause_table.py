@@ -240,7 +240,7 @@ def _selecting_itself(query: str, row: str) -> list[Form]:
 
 _BY_KEYWORDS = _selecting_itself("SelectedSearchesKeywords", "KeywordRow")
 
-_SEARCHES = {
+SEARCHES = {
     "with_where": Clause(_where(), "Condition[A]"),
     "and_where": Clause(_where(), "Condition[A]"),
     "with_near_vector": Clause(_near("Vector", "Vector")),
@@ -248,10 +248,10 @@ _SEARCHES = {
     "with_near_object": Clause(_near("Object", "UUID | Typed"), "Model | Ref[Any]"),
     "with_near_image": Clause(_near("Image", "Media")),
 }
+"""The clauses that are the same for `get` and `aggregate`."""
 
 CLAUSES = {
     "Get": {
-        **_SEARCHES,
         "with_bm25": Clause(_bm25("SearchesKeywords"), "Sized[A]", _BY_KEYWORDS),
         "with_hybrid": Clause(_hybrid("SearchesKeywords"), "Sized[A]", _BY_KEYWORDS),
         "with_sort": Clause(_sort(), "Ordering[A] | AnySort"),
@@ -279,7 +279,6 @@ CLAUSES = {
         ),
     },
     "Aggregate": {
-        **_SEARCHES,
         "with_bm25": Clause(_bm25(), "Filterable[A]"),
         "with_hybrid": Clause(_hybrid(), "Filterable[A]"),
         "with_group_by_filter": Clause(_names(_reads("TakesProperty[_Name]"), "properties"), "Filterable[A]"),

@@ -6,8 +6,9 @@ import re
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT
+from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT, SEARCHES
 from weaviate_codegen.stubs.signatures import Checker, overloads
+from weaviate_codegen.wrapping import wrap
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -33,6 +34,11 @@ _RESULTS = {"Get": ("same", "added", "generated", "reranked", "by_keywords", "gr
 
 def clause_classes(sources: Sources, checker: Checker) -> Iterator[str]:
     """Yield the lines of the classes with the clauses: for typed classes, and for class names in strings."""
+    by_name, typed = _real_methods(sources, "Get")
+    yield "\nclass _TypedSearches(Generic[A, VectorName]):"
+    yield from _typed_clauses(SEARCHES, typed, checker)
+    yield f"\nclass _Searches{'(Generic[_Same])' * (checker is Checker.MYPY)}:"
+    yield from list(_clauses_by_name(SEARCHES, by_name, checker)) or ["    ..."]
     for kind in CLAUSES:
         by_name, typed = _real_methods(sources, kind)
         yield from _typed_class(kind, typed, checker)
@@ -46,7 +52,7 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
     by_name = shared | sources.methods(module, f"{kind}Builder")
     typed = shared | sources.methods("classes.queries", "TypedClassQuery")
     typed |= sources.methods("classes.queries", f"Typed{kind}Query")
-    listed = {*CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
+    listed = {*SEARCHES, *CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
     for name, definitions in (by_name | typed).items():
         if definitions[-1].returns == "Self" and name not in listed:
             raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in the clause table")
@@ -57,9 +63,14 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
 
 
 def _typed_class(kind: str, methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
-    yield f"\nclass Typed{kind}Clauses(Typed{kind}Query[{_PARAMETERS[kind]}], Generic[{_PARAMETERS[kind]}]):"
+    bases = f"_TypedSearches[A, VectorName], Typed{kind}Query[{_PARAMETERS[kind]}], Generic[{_PARAMETERS[kind]}]"
+    yield "\n" + wrap(f"class Typed{kind}Clauses({bases}):")
     yield from (f"    def __{result}__(self) -> Self: ..." for result in _RESULTS[kind])
-    for name, clause in CLAUSES[kind].items():
+    yield from _typed_clauses(CLAUSES[kind], methods, checker)
+
+
+def _typed_clauses(clauses: dict[str, Clause], methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
+    for name, clause in clauses.items():
         yield from overloads(list(_typed_overloads(methods[name], clause, checker)), checker)
 
 
@@ -84,32 +95,36 @@ def _or_any(method: Signature, type_: str) -> Signature:
 
 
 def _class_by_name(kind: str, methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
-    name, base = f"{kind}ClausesByName", f"{kind}Query[JsonObject, str]"
-    clauses = {each: _overloads(methods[each], item.forms, "Never", checker) for each, item in CLAUSES[kind].items()}
     if checker is Checker.MYPY:
-        yield from _class_by_name_for_mypy(kind, clauses)
+        yield from _class_by_name_for_mypy(kind, methods)
         return
-    yield f"\nclass {name}({base}):"
+    yield f"\nclass {kind}ClausesByName(_Searches, {kind}Query[JsonObject, str]):"
     yield from (f"    def __{result}__(self) -> Self: ..." for result in _RESULTS[kind])
-    for signatures in clauses.values():
-        yield from overloads(signatures, checker)
+    yield from _clauses_by_name(CLAUSES[kind], methods, checker)
 
 
-def _class_by_name_for_mypy(kind: str, clauses: dict[str, list[Signature]]) -> Iterator[str]:
+def _class_by_name_for_mypy(kind: str, methods: dict[str, Signature]) -> Iterator[str]:
     """Yield clauses that return the type of `self` even if that is a `TypeVar`.
 
     A clause reads its types through a protocol as the type of `self`, and there mypy replaces a `TypeVar` with its
     bound. mypy does keep the `TypeVar` where a variable of a class has `Self` in its type. So each clause is such a
     variable. It returns `_Self | _Same`, in which `_Self` is `Never` and `_Same` is `Self`.
     """
-    reading = [name for name, signatures in clauses.items() if signatures[0].self_type]
-    yield f"\nclass _{kind}Clauses({kind}Query[JsonObject, str], Generic[_Same]):"
-    for signatures in clauses.values():
-        yield from overloads([each.replaced("_Self", "_Self | _Same") for each in signatures], Checker.MYPY)
+    reading = [name for name, clause in (SEARCHES | CLAUSES[kind]).items() if clause.forms[0].self_type]
+    yield f"\nclass _{kind}Clauses(_Searches[_Same], {kind}Query[JsonObject, str], Generic[_Same]):"
+    yield from _clauses_by_name(CLAUSES[kind], methods, Checker.MYPY)
     yield f"\nclass {kind}ClausesByName(_{kind}Clauses[Never]):"
     yield from (f"    def __{result}__(self) -> Never: ..." for result in _RESULTS[kind])
     yield "    def copy(self) -> Self: ...  # mypy knows `Self` only in a class that has it in a signature"
     yield from (f"    {name} = _{kind}Clauses[Self].{name}" for name in reading)
+
+
+def _clauses_by_name(clauses: dict[str, Clause], methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
+    for name, clause in clauses.items():
+        signatures = _overloads(methods[name], clause.forms, "Never", checker)
+        if checker is Checker.MYPY:
+            signatures = [each.replaced("_Self", "_Self | _Same") for each in signatures]
+        yield from overloads(signatures, checker)
 
 
 def _overloads(method: Signature, forms: list[Form], typed: str, checker: Checker) -> list[Signature]:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.stubs.signatures import Checker
+from weaviate_codegen.stubs.tenant_checks import NEEDS_TENANT
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -69,6 +70,8 @@ class Methods:
         if key in writers:
             method = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
             written = list(writers[key](method))
+        elif self._checker is Checker.OTHERS:  # these check no name, so only a tenant needs a signature
+            written = list(definitions) if key in NEEDS_TENANT else []
         elif key in _DEFINITIONS:
             written = self._definition(definitions[-1], *_DEFINITIONS[key])
         else:
@@ -94,6 +97,9 @@ class Methods:
         return [*exact, *self._computed(method), self._built(method, name)]
 
     def _import(self, method: Signature) -> Iterator[Signature]:
+        if self._checker is Checker.OTHERS:
+            yield method
+            return
         by_property = method.required_keyword("uuid", "Selectable[A]")
         yield self._strict(method.typed(class_name="ClassName", uuid="UuidSource"))
         yield by_property.typed(class_name="type[A]")
@@ -103,6 +109,10 @@ class Methods:
     # The methods whose table checks a class name
 
     def _write(self, method: Signature) -> Iterator[Signature]:
+        if self._checker is Checker.OTHERS:
+            yield method.without("class_name").typed(data_object="Model")
+            yield method.typed(class_name="ClassName").required_up_to("class_name")
+            return
         by_name = method.typed(
             data_object=method.type_of("data_object").removesuffix(" | Model"), class_name="ClassName"
         )
@@ -191,7 +201,7 @@ class Methods:
         return self._with_enums(self._rough(method.replaced("ClassName", _KNOWN_CLASS), names))
 
     def _with_enums(self, method: Signature) -> Signature:
-        return self._rough(_with_enums(method), list(_ENUMS))
+        return method if self._checker is Checker.OTHERS else self._rough(_with_enums(method), list(_ENUMS))
 
     def _rough(self, method: Signature, names: Sequence[str]) -> Signature:
         """Let mypy name the wrong value of these parameters. `for_mypy.pyi` explains `Rough`."""
@@ -204,7 +214,7 @@ class Methods:
 
         The other arguments are checked as on a plain client.
         """
-        strict = _strict(method)
+        strict = method if self._checker is Checker.OTHERS else _strict(method)
         for item in method.parameters:
             if item.type != strict.type_of(item.name) and (not only or item.name in only):
                 kind = "BuiltNames[Computed] | Computed" if item.type.startswith("Sequence") else "Computed"
@@ -218,7 +228,7 @@ class Methods:
 def _left_to_table(method: Signature) -> Signature:
     """Return the overload for a class name, whose result comes from the table."""
     optional = " | None" * method.type_of("class_name").endswith("None")
-    return replace(method.typed("Never", class_name=f"str{optional}"), is_async=False)
+    return replace(method.typed("NoResult", class_name=f"str{optional}"), is_async=False)
 
 
 def _with_exact(method: Signature) -> Iterator[Signature]:

@@ -59,7 +59,7 @@ _IMPORTS = {
     _TYPING: "checks dicts queries selections",
     f"{_TYPING}.for_{{checker}}": (
         "COMPUTED Additions AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker ClassNeedsTenant Computed Either "
-        "NoTypo ObjectNeedsTenant Or Rough Unpacked Untyped Variable"
+        "NoResult NoTypo ObjectNeedsTenant Or Rough Unpacked Untyped Variable"
     ),
     f"{_TYPING}.for_pyright": (
         "ComputedDict ComputedDictsOr ComputedNamesOr FilterWithComputedOperator OperandsWithComputedOperator "

@@ -40,9 +40,9 @@ RESOURCES = {
     "DataObject": Resource(
         ("data.crud_data", "aio.data"),
         "Client.data_object",
-        f"{_NAMES}, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports",
+        f"{_NAMES}, _Writes, _Objects, _Iterations, _Exports",
     ),
-    "Query": Resource(("gql.query", "aio.query"), "Client.query", "_State, _Gets, _Aggregates"),
+    "Query": Resource(("gql.query", "aio.query"), "Client.query", "_State, _Gets, _Aggregates, _Selections"),
     "Property": Resource(("schema.properties.crud_properties", "aio.schema"), "Schema.property"),
     "Schema": Resource(("schema.crud_schema", "aio.schema"), "Client.schema"),
 }
@@ -53,7 +53,7 @@ _TABLES = {
     "Batch.update_objects": "_Updates",
     "DataObject.create": "_Writes",
     "DataObject.export": "_Exports",
-    "DataObject.get": "_ObjectsOrPages",
+    "DataObject.get": "_Objects",
     "DataObject.get_by_id": "_Objects",
     "DataObject.iterate": "_Iterations",
     "DataObject.replace": "_Writes",
@@ -72,7 +72,7 @@ _Vector = TypeVar("_Vector", bound=str)
     + "".join(
         f'{name} = TypeVar("{name}")\n' for name in ("_Checks", "_Client", "_Reference", "_String", "_Untenanted")
     )
-    + "".join(f'{name} = TypeVar("{name}", covariant=True)\n' for name in sorted({*_TABLES.values()}))
+    + "".join(f'{name} = TypeVar("{name}", covariant=True)\n' for name in sorted({*_TABLES.values(), "_Selections"}))
 )
 
 
@@ -156,9 +156,11 @@ def _inner_resources(name: str, prefix: str) -> Iterator[str]:
 def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> Iterator[str]:
     """Yield a method as the union of all that a call must fit, and the docstring that editors show for it."""
     members = [str(each) for each in (signature, tenant_check, _TABLES.get(key)) if each]
+    if key == "Query.get" and signature.checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
+        members.append("_Selections")
     yield wrap(f"    {key.partition('.')[2]}: {' | '.join(members)}")
     if signature.checker is not Checker.MYPY:
-        yield f'    """{signature.signatures[0].docstring.splitlines()[0]}"""'
+        yield f'    """{signature.signatures[0].summary}"""'
 
 
 def _title(key: str) -> str:

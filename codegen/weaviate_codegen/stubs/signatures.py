@@ -47,6 +47,13 @@ class Signature:
     self_type: str = ""
     docstring: str = field(default="", compare=False)  # those for asyncio only lack the examples
 
+    @property
+    def summary(self) -> str:
+        """The docstring of an overload that is not the first."""
+        if any(item.default == "COMPUTED" for item in self.parameters):
+            return "For a computed argument."
+        return re.split(r"(?<=\.)\s", self.docstring)[0]
+
     def type_of(self, name: str) -> str:
         """Return the type of a parameter, or ""."""
         return next((item.type for item in self.parameters if item.name == name), "")
@@ -134,7 +141,7 @@ def overloads(signatures: Sequence[Signature], checker: Checker) -> Iterator[str
         if checker is Checker.MYPY or not signature.docstring:
             yield wrap(f"    {signature}")
             continue
-        text = signature.docstring if index == 0 else signature.docstring.partition("\n\n")[0]
+        text = signature.docstring if index == 0 else signature.summary
         first, *others = text.replace("\\", "\\\\").splitlines()
         yield wrap(f"    {str(signature).removesuffix(' ...')}")
         yield "\n".join([f'        """{first}', *(f"        {line}".rstrip() for line in others)]) + '"""'

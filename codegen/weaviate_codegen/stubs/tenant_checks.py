@@ -40,7 +40,7 @@ An object that was read or written knows its tenant. That is why `update_objects
 
 _ARGS = Parameter("*args", "Any", None, is_keyword=False)
 _KWARGS = Parameter("**kwargs", "Any", None, is_keyword=True)
-_DOCSTRING = "A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."
+_DOCSTRING = "A multi-tenant class needs a tenant."
 
 
 def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signature]:

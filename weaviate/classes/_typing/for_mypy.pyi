@@ -12,10 +12,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, TypedDict, TypeVar
 
 from typing_extensions import TypeAliasType
-from weaviate_graphql.arguments import AdditionalTypo, Sort
+from weaviate_graphql.arguments import AdditionalText, AdditionalTypo, Sort
 
 from weaviate.classes._typing.checks import Unchecked, Widens
 from weaviate.classes.strict import Added, Of, Tagged
+from weaviate.gql.get import LinkTo
 
 _T = TypeVar("_T")
 _U = TypeVar("_U")
@@ -28,6 +29,8 @@ _Row = TypeVar("_Row")
 _Result = TypeVar("_Result")
 
 ByChecker = TypeAliasType("ByChecker", _U, type_params=(_T, _U))
+
+NoResult: TypeAlias = Never
 
 # Strings
 
@@ -89,9 +92,7 @@ class Only(dict[str, Any], Generic[_Name, _T]):
 Result = TypeVar("Result")
 
 NameSelection: TypeAlias = Sequence[_T] | _T | None
-
-class OneName(Generic[_T]): ...  # `NameSelection` takes it
-
+WrittenNames: TypeAlias = Sequence[_T | LinkTo | AdditionalText] | _T | LinkTo | AdditionalText | None
 ItemList: TypeAlias = Sequence[Tagged[_Owner, _Tag]]
 Additions: TypeAlias = (
     Sequence[Added[_Tag, Widens[_Row, Of[_Tag], _Result]]] | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]

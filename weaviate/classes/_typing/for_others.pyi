@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Generic, Never, Protocol, TypeAlias, TypedDict
 
 from typing_extensions import TypeAliasType, TypeVar
+from weaviate_graphql.arguments import AdditionalText
 
 from weaviate.classes._typing.checks import Unchecked, Widens
 from weaviate.classes.record import A
@@ -25,6 +26,8 @@ _Row = TypeVar("_Row")
 _Result = TypeVar("_Result")
 
 ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
+
+NoResult: TypeAlias = Never
 
 # Strings
 
@@ -58,7 +61,7 @@ class Only(dict[str, Any], Generic[_Name, _T]):
 Result = TypeVar("Result", default=A)  # ty can't compute a selection, so its result is the plain class
 
 NameSelection: TypeAlias = Sequence[_T] | _T | None
-OneName: TypeAlias = _T | None
+WrittenNames: TypeAlias = NameSelection[_T | LinkTo | AdditionalText]
 ItemList: TypeAlias = Sequence[Tagged[_Owner, _Tag]]
 Additions: TypeAlias = (
     Sequence[Added[_Tag, Widens[_Row, Of[_Tag], _Result]]] | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]

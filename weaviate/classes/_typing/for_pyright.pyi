@@ -14,10 +14,10 @@ An overload can't have both. After the keyword, pyright would infer the keys of 
 # pyright: reportInvalidTypeVarUse=false, reportIncompatibleMethodOverride=false, reportOverlappingOverload=false
 # ruff: noqa: PYI001, PYI011
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAlias, TypedDict, TypeVar, overload
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAlias, TypedDict, overload
 
-from typing_extensions import TypeAliasType
+from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
 from weaviate.classes._typing.checks import Unchecked, Widens
@@ -38,6 +38,10 @@ _Row = TypeVar("_Row")
 _Result = TypeVar("_Result")
 
 ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
+
+# If only some overloads return `Never`, pyright checks each call once more, to see if it returns. That takes time, and
+# the types that it infers for the arguments there replace those that the other members of the union need.
+NoResult = TypeVar("NoResult", bound=Never, default=Never)
 
 # Strings
 
@@ -144,7 +148,11 @@ Result = TypeVar("Result")
 # Editors offer the names of all overloads together, so this type hides them. A single name and None have their own
 # overloads: with a union, pyright takes four times as long for each call.
 NameSelection: TypeAlias = _Twice[str | LinkTo | Literal[0], _T]
-OneName: TypeAlias = _T | None
+
+# pyright infers a list again for each row of a table in which it has another type. So these rows take all written names,
+# and the table `_Selections` checks them against the class, in one row.
+_Written: TypeAlias = LiteralString | Unchecked | LinkTo
+WrittenNames = TypeAliasType("WrittenNames", Sequence[_Written] | _Written | None, type_params=(_T,))
 
 # After an argument with an `Any` inside, as in `Article[Any]`, pyright goes on to try the overloads of all classes.
 # Beside an invariant parameter, a written list gets the declared type of its items, with `_Owner` from `HasOwner`.

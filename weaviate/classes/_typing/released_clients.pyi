@@ -8,12 +8,13 @@ member.
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false
 
 from collections.abc import Mapping
-from typing import Any, Generic, Never, Protocol, TypeAlias, TypeVar, overload
+from typing import Any, Generic, Protocol, TypeAlias, TypeVar, overload
 
 from typing_extensions import TypeAliasType
 from weaviate_graphql import arguments
 
 from weaviate.classes._typing import checks, queries, tables
+from weaviate.classes._typing.by_checker import NoResult
 from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.generated.resources import AsyncCheckedClient as AsyncCheckedClient
 from weaviate.classes._typing.generated.resources import CheckedClient as CheckedClient
@@ -25,26 +26,25 @@ _Page = TypeVar("_Page")
 _T_co = TypeVar("_T_co", covariant=True)
 
 _Dict: TypeAlias = Mapping[str, object]
-_Object: TypeAlias = Any
 
 class _Checks(
     checks.Checks[checks.LenientClassNames[_Dict, _Dict, str, _Dict, str, str], arguments.Arguments[str]], Protocol
 ): ...
 
 class _Nothing:
-    def __call__(self, *args: Any, **options: Any) -> Never: ...
+    def __call__(self, *args: Any, **options: Any) -> NoResult: ...
 
 class _ByName(Generic[_T_co]):
     @overload
     def __call__(self, class_name: str, *args: Any, **options: Any) -> _T_co: ...
     @overload
-    def __call__(self, class_name: type[Model], *args: Any, **options: Any) -> Never: ...
+    def __call__(self, class_name: type[Model], *args: Any, **options: Any) -> NoResult: ...
 
 class _Objects(Generic[_T_co]):
     @overload
     def __call__(self, *args: Any, class_name: str | None = None, **options: Any) -> _T_co: ...
     @overload
-    def __call__(self, *args: Any, class_name: type[Model], **options: Any) -> Never: ...
+    def __call__(self, *args: Any, class_name: type[Model], **options: Any) -> NoResult: ...
 
 CheckedBackup = TypeAliasType("CheckedBackup", resources.CheckedBackup[str], type_params=(_State, _Ready, _Page))
 CheckedCluster = TypeAliasType("CheckedCluster", resources.CheckedCluster[str], type_params=(_State, _Ready, _Page))
@@ -61,8 +61,7 @@ CheckedDataObject = TypeAliasType(
         str,
         str,
         _Nothing,
-        _Objects[_Object],
-        _Objects[_Object],
+        _Objects[Any],
         _ByName[tables.Iterator[Any]],
         _ByName[tables.Export[Any]],
     ],
@@ -74,6 +73,7 @@ CheckedQuery = TypeAliasType(
         _State,
         _ByName[queries.GetByName[queries.Ready, Any, Any, _Checks]],
         _ByName[queries.AggregateByName[queries.Ready, Any, Any, _Checks]],
+        _Nothing,
     ],
     type_params=(_State, _Ready, _Page),
 )
@@ -98,8 +98,7 @@ AsyncCheckedDataObject = TypeAliasType(
         str,
         str,
         _Nothing,
-        _Objects[tables.Awaited[_Object]],
-        _Objects[tables.Awaited[_Object]],
+        _Objects[tables.Awaited[Any]],
         _ByName[tables.AsyncIterator[Any]],
         _ByName[tables.AsyncExport[Any]],
     ],
@@ -111,6 +110,7 @@ AsyncCheckedQuery = TypeAliasType(
         _State,
         _ByName[queries.AsyncGetByName[queries.Ready, Any, Any, _Checks]],
         _ByName[queries.AsyncAggregateByName[queries.Ready, Any, Any, _Checks]],
+        _Nothing,
     ],
     type_params=(_State, _Ready, _Page),
 )

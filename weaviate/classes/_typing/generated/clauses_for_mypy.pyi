@@ -80,13 +80,7 @@ _String = TypeVar("_String")
 _Targets = TypeVar("_Targets")
 _Unfit = TypeVar("_Unfit")
 
-class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
-    def __same__(self) -> Self: ...
-    def __added__(self) -> Self: ...
-    def __generated__(self) -> Self: ...
-    def __reranked__(self) -> Self: ...
-    def __by_keywords__(self) -> Self: ...
-    def __grouped__(self) -> Self: ...
+class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
     @overload
@@ -266,6 +260,172 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
         encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
     ) -> _Self: ...
+
+class _Searches(Generic[_Same]):
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: dicts.FilterWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
+    ) -> _Self | _Same: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
+        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self | _Same: ...
+
+class TypedGetClauses(
+    _TypedSearches[A, VectorName], TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText],
+):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_bm25(
         self: checks.SelectedSearchesKeywords[_Self], query: str, properties: Sequence[str | Sized[A]] | None = None, *,
@@ -559,161 +719,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     @overload
     def with_consistency_level(self, consistency_level: Computed) -> Self: ...
 
-class _GetClauses(GetQuery[JsonObject, str], Generic[_Same]):
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
+class _GetClauses(_Searches[_Same], GetQuery[JsonObject, str], Generic[_Same]):
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -954,187 +960,8 @@ class GetClausesByName(_GetClauses[Never]):
     with_rerank = _GetClauses[Self].with_rerank
     with_argument = _GetClauses[Self].with_argument
 
-class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
     def __same__(self) -> Self: ...
-    @overload
-    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
-    @overload
-    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self: ...
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
-    @overload
-    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
-    @overload
-    def with_near_vector(
-        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_text(
-        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
-        **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_object(
-        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: UUID | Model | Ref[Any] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_image(
-        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self: ...
     @overload
     def with_bm25(
         self: _Unchecked, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
@@ -1245,161 +1072,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         value: Any,
     ) -> _Self: ...
 
-class _AggregateClauses(AggregateQuery[JsonObject, str], Generic[_Same]):
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: dicts.FilterWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
-    @overload
-    def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearVector[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearText[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict | Either | Or,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearObject[_Dict, _Vector]], content: Unpacked,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict | Either | Or,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, checks.LenientClass, checks.TakesNearImage[_Dict, _Vector]], content: Unpacked,
-        encode: bool = True, **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self | _Same: ...
+class _AggregateClauses(_Searches[_Same], AggregateQuery[JsonObject, str], Generic[_Same]):
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,

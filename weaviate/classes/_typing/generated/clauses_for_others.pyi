@@ -62,13 +62,7 @@ _String = TypeVar("_String")
 _Targets = TypeVar("_Targets")
 _Unfit = TypeVar("_Unfit")
 
-class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
-    def __same__(self) -> Self: ...
-    def __added__(self) -> Self: ...
-    def __generated__(self) -> Self: ...
-    def __reranked__(self) -> Self: ...
-    def __by_keywords__(self) -> Self: ...
-    def __grouped__(self) -> Self: ...
+class _TypedSearches(Generic[A, VectorName]):
     def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
@@ -95,6 +89,19 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName | str]],
     ) -> Self:
         """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+
+class _Searches:
+    ...
+
+class TypedGetClauses(
+    _TypedSearches[A, VectorName], TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText],
+):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_bm25(
         self: selections.SelectedGet[A, _Vector, selections.KeywordRow[selections.Result], _Text, _State, _Checks],
@@ -149,7 +156,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
         **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """Search by keywords and by vector together."""
     @overload
     def with_hybrid(
         self, query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -157,7 +164,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         fusion_type: HybridFusion | dicts.FusionType | OtherText | str | None = None,
         **options: Unpack[HybridOptions[VectorName | str, OtherText | str]],
     ) -> Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """Search by keywords and by vector together."""
     def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
     def with_ask(self, content: Ask | AnyDict) -> Self:
@@ -221,7 +228,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         provider: dicts.Provider | OtherText | str | None = None, model: str | None = None,
         options: AnyDict | None = None,
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """Send the objects to the class's generative module."""
     @overload
     def with_generate(
         self, single_prompt: str | None = None, grouped_task: str | None = None,
@@ -229,7 +236,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         provider: dicts.Provider | OtherText | str | None = None, model: str | None = None,
         options: AnyDict | None = None,
     ) -> Self:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """Send the objects to the class's generative module."""
     @overload
     def with_rerank(
         self: selections.SelectedGet[A, _Vector, selections.RerankingRow[selections.Result], _Text, _State, _Checks],
@@ -243,10 +250,10 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         ],
         property: str | Filterable[A], query: str | None = None,
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """Sort the results with the class's reranker module."""
     @overload
     def with_rerank(self, property: str | Filterable[A], query: str | None = None) -> Self:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """Sort the results with the class's reranker module."""
     def with_argument(self, name: str, value: Any) -> Self:
         """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
 
@@ -256,7 +263,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def with_consistency_level(self, consistency_level: dicts.Level | OtherText | str) -> Self:
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
 
-class GetClausesByName(GetQuery[JsonObject, str]):
+class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     def __same__(self) -> Self: ...
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
@@ -264,34 +271,8 @@ class GetClausesByName(GetQuery[JsonObject, str]):
     def __by_keywords__(self) -> Self: ...
     def __grouped__(self) -> Self: ...
 
-class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
     def __same__(self) -> Self: ...
-    def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    def with_near_vector(
-        self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
-    ) -> Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
-
-        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
-        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
-        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
-        several vectors are combined."""
-    def with_near_text(
-        self, content: str | Sequence[str] | NearText | AnyDict, **options: Unpack[SearchOptions[VectorName | str]],
-    ) -> Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
-
-        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
-        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
-    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName | str]]) -> Self:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    def with_near_image(
-        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName | str]],
-    ) -> Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     def with_bm25(
         self, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
@@ -325,5 +306,5 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
         `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
 
-class AggregateClausesByName(AggregateQuery[JsonObject, str]):
+class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
     def __same__(self) -> Self: ...

@@ -84,13 +84,7 @@ _String = TypeVar("_String")
 _Targets = TypeVar("_Targets")
 _Unfit = TypeVar("_Unfit")
 
-class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText]):
-    def __same__(self) -> Self: ...
-    def __added__(self) -> Self: ...
-    def __generated__(self) -> Self: ...
-    def __reranked__(self) -> Self: ...
-    def __by_keywords__(self) -> Self: ...
-    def __grouped__(self) -> Self: ...
+class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
@@ -124,29 +118,29 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
         content: FilterWithComputedOperator[Computed],
     ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
         self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
     ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def with_near_vector(
         self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
@@ -162,7 +156,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+        """For a computed argument."""
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
@@ -175,7 +169,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+        """For a computed argument."""
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
@@ -196,26 +190,26 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+        """For a computed argument."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
         **options: Unpack[SearchOptions[_Vector]],
     ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
         content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+        """For a computed argument."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
         **options: Unpack[SearchOptions[_Vector]],
     ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`."""
     @overload
     def with_near_object(
         self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
@@ -226,7 +220,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+        """For a computed argument."""
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
@@ -239,7 +233,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+        """For a computed argument."""
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
@@ -256,7 +250,141 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+        """For a computed argument."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
+        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """For a computed argument."""
+    @overload
+    def with_near_image(
+        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by image: a path, an open file or `{"image": ...}`."""
+
+class _Searches:
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Return only objects that match a filter.
+
+        `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
+        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
+        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: FilterWithComputedOperator[Computed],
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
+    ) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Return only objects that match a filter."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        content: FilterWithComputedOperator[Computed],
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters."""
+    @overload
+    def and_where(
+        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
+    ) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters."""
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+        """Add a filter that objects must match in addition to any earlier filters."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
+
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
+        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
+        several vectors are combined."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """For a computed argument."""
+    @overload
+    def with_near_vector(
+        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
+
+        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
+        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """For a computed argument."""
+    @overload
+    def with_near_text(
+        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
+        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self:
+        """For a computed argument."""
+    @overload
+    def with_near_object(
+        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self:
+        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
@@ -269,13 +397,23 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+        """For a computed argument."""
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
         **options: Unpack[SearchOptions[_Vector]],
     ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+        """Search by image: a path, an open file or `{"image": ...}`."""
+
+class TypedGetClauses(
+    _TypedSearches[A, VectorName], TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, VectorName, Row, OtherText],
+):
+    def __same__(self) -> Self: ...
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
+    def __by_keywords__(self) -> Self: ...
+    def __grouped__(self) -> Self: ...
     @overload
     def with_bm25(
         self: checks.SelectedSearchesKeywords[_Self], query: str, properties: Sequence[str | Sized[A]] | None = None, *,
@@ -309,7 +447,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -317,7 +455,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
@@ -325,7 +463,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
@@ -351,7 +489,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> _Unchecked:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """Search by keywords and by vector together."""
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -360,7 +498,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
     ) -> _Unchecked:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -371,7 +509,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         properties: Sequence[_Name | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """Search by keywords and by vector together."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -389,7 +527,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
             ]
         ],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -407,7 +545,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
             ]
         ],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -418,7 +556,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_sort(
         self: _Unchecked, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict],
@@ -430,30 +568,30 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         content: Ordering[A] | AnySort | Sequence[_Dict | Ordering[A] | AnySort | dicts.ComputedSort | Untyped]
         | dicts.ComputedSort,
     ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+        """Sort by `Article.title.asc()`, or by a list of such orders."""
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: ComputedDict[Computed] | ComputedDictsOr[Computed, Ordering[A] | AnySort],
     ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+        """Sort by `Article.title.asc()`, or by a list of such orders."""
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
     ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+        """Sort by `Article.title.asc()`, or by a list of such orders."""
     @overload
     def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+        """Sort by `Article.title.asc()`, or by a list of such orders."""
     @overload
     def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
-        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+        """Search for answers: `{"question": "..."}`."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
-        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+        """Search for answers: `{"question": "..."}`."""
     @overload
     def with_boost(self: _Unchecked, content: Boost | AnyDict) -> _Unchecked:
         """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
@@ -533,27 +671,27 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Sequence[checks.AdditionalOf[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
         _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
     ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object],
@@ -573,7 +711,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
     ) -> _Unchecked:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """Send the objects to the class's generative module."""
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
@@ -581,7 +719,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         provider: dicts.Provider | OtherText | Computed | None = None, model: str | None = None,
         options: AnyDict | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Unchecked:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """For a computed argument."""
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -589,7 +727,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *, provider: _Provider | Rough | None = None,
         model: str | None = None, options: _Dict | None = None,
     ) -> _Self:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """Send the objects to the class's generative module."""
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -599,7 +737,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """For a computed argument."""
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -609,7 +747,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+        """For a computed argument."""
     @overload
     def with_rerank(
         self: checks.SelectedReranks[_Self], property: str | Filterable[A], query: str | None = None,
@@ -617,19 +755,19 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
     @overload
     def with_rerank(self: _Unchecked, property: str | Filterable[A], query: str | None = None) -> _Unchecked:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """Sort the results with the class's reranker module."""
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Filterable[A] | Rough,
         query: str | None = None,
     ) -> _Self:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """Sort the results with the class's reranker module."""
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
         query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """For a computed argument."""
     @overload
     def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
         """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
@@ -648,7 +786,7 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+        """For a computed argument."""
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self:
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
@@ -656,147 +794,15 @@ class TypedGetClauses(TypedGetQuery[A, VectorName, Row, OtherText], Generic[A, V
     def with_consistency_level(
         self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> Self:
-        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+        """For a computed argument."""
 
-class GetClausesByName(GetQuery[JsonObject, str]):
+class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     def __same__(self) -> Self: ...
     def __added__(self) -> Self: ...
     def __generated__(self) -> Self: ...
     def __reranked__(self) -> Self: ...
     def __by_keywords__(self) -> Self: ...
     def __grouped__(self) -> Self: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Return only objects that match a filter.
-
-        `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
-        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
-        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
-
-        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
-        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
-        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
-        several vectors are combined."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
-
-        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
-        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -820,7 +826,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -828,7 +834,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
@@ -836,7 +842,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -875,7 +881,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
             ]
         ],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -893,7 +899,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
             ]
         ],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -904,7 +910,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1."""
+        """For a computed argument."""
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
@@ -916,21 +922,21 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: ComputedDict[Computed] | ComputedDictsOr[Computed, Never],
     ) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
     ) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
     @overload
     def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
         """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
     @overload
     def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
-        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+        """Search for answers: `{"question": "..."}`."""
     @overload
     def with_boost(
         self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: ComputedDict[Computed],
@@ -975,26 +981,26 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select `_additional` properties."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select `_additional` properties."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]], properties: Sequence[Never], *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Select `_additional` properties."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
         _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
     ) -> _Self:
-        """Select `_additional` properties."""
+        """For a computed argument."""
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object],
@@ -1020,7 +1026,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together."""
+        """For a computed argument."""
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -1030,7 +1036,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Self:
-        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together."""
+        """For a computed argument."""
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Rough, query: str | None = None,
@@ -1044,7 +1050,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
         query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Sort the results by how well a text property answers `query`. The class needs a reranker module."""
+        """For a computed argument."""
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
@@ -1060,7 +1066,7 @@ class GetClausesByName(GetQuery[JsonObject, str]):
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+        """For a computed argument."""
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self:
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
@@ -1068,195 +1074,10 @@ class GetClausesByName(GetQuery[JsonObject, str]):
     def with_consistency_level(
         self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> Self:
-        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+        """For a computed argument."""
 
-class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
+class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
     def __same__(self) -> Self: ...
-    @overload
-    def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-    @overload
-    def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def with_near_vector(
-        self: _Unchecked, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
-
-        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
-        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
-        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
-        several vectors are combined."""
-    @overload
-    def with_near_vector(
-        self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
-    ) -> _Unchecked:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_text(
-        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict,
-        **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
-
-        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
-        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
-    @overload
-    def with_near_text(
-        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
-    ) -> _Unchecked:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_object(
-        self: _Unchecked, content: Neighbor, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    @overload
-    def with_near_object(
-        self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
-    ) -> _Unchecked:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-    @overload
-    def with_near_image(
-        self: _Unchecked, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]],
-    ) -> _Unchecked:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
-    ) -> _Unchecked:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_bm25(
         self: _Unchecked, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
@@ -1283,7 +1104,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -1291,7 +1112,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str,
@@ -1299,7 +1120,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -1321,7 +1142,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """Aggregate the results of a hybrid search, to get its total and facets."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1351,7 +1172,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
             ]
         ],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1369,7 +1190,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
             ]
         ],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1380,7 +1201,7 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets."""
+        """For a computed argument."""
     @overload
     def with_group_by_filter(self: _Unchecked, properties: Sequence[str | Filterable[A]]) -> _Unchecked:
         """Return one row for each value of a property. `row[Article.published]` is the value."""
@@ -1388,19 +1209,19 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
     ) -> _Self:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
+        """Return one row for each value of a property."""
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
         properties: ComputedNamesOr[Computed, Filterable[A]],
     ) -> _Self:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
+        """Return one row for each value of a property."""
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
         properties: Sequence[_Name | Filterable[A]] | Rough,
     ) -> _Self:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
+        """Return one row for each value of a property."""
     @overload
     def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
         """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
@@ -1418,142 +1239,10 @@ class TypedAggregateClauses(TypedAggregateQuery[A, VectorName], Generic[A, Vecto
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+        """For a computed argument."""
 
-class AggregateClausesByName(AggregateQuery[JsonObject, str]):
+class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
     def __same__(self) -> Self: ...
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Return only objects that match a filter.
-
-        `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
-        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
-        To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Return only objects that match a filter."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.LenientClass, object], content: OperandsWithComputedOperator[Computed],
-    ) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
-
-        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
-        or a list of vectors. `distance` or `certainty` limits the results. All `with_near_*` methods take these
-        keywords, and also accept a dict as in v3: `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how
-        several vectors are combined."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_vector(
-        self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
-
-        In the dict, `moveTo` and `moveAwayFrom` shift the search toward or away from other concepts: `{"concepts":
-        [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_text(
-        self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_object(
-        self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search for objects similar to an object, given as a uuid, a beacon, `{"id": uuid}` or `{"beacon": ...}`."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[SearchOptions[_Vector | Computed]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
-    @overload
-    def with_near_image(
-        self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
-        **options: Unpack[SearchOptions[_Vector]],
-    ) -> _Self:
-        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -1575,7 +1264,7 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
@@ -1583,14 +1272,14 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+        """For a computed argument."""
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1625,7 +1314,7 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
             ]
         ],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1643,7 +1332,7 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
             ]
         ],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+        """For a computed argument."""
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1654,7 +1343,7 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`."""
+        """For a computed argument."""
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name],
@@ -1664,12 +1353,12 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
     ) -> _Self:
-        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+        """Return one result for each value of a property."""
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
     ) -> _Self:
-        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+        """Return one result for each value of a property."""
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
@@ -1684,4 +1373,4 @@ class AggregateClausesByName(AggregateQuery[JsonObject, str]):
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+        """For a computed argument."""

@@ -50,6 +50,7 @@ from weaviate.classes._typing.for_mypy import BuiltNames
 from weaviate.classes._typing.for_mypy import ClassNeedsTenant
 from weaviate.classes._typing.for_mypy import Computed
 from weaviate.classes._typing.for_mypy import Either
+from weaviate.classes._typing.for_mypy import NoResult
 from weaviate.classes._typing.for_mypy import ObjectNeedsTenant
 from weaviate.classes._typing.for_mypy import Or
 from weaviate.classes._typing.for_mypy import Rough
@@ -109,7 +110,7 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
-_ObjectsOrPages = TypeVar("_ObjectsOrPages", covariant=True)
+_Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
@@ -906,7 +907,7 @@ class DataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -918,7 +919,7 @@ class DataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -929,7 +930,7 @@ class DataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class DataObjectGet:
     @overload
@@ -938,7 +939,7 @@ class DataObjectGet:
         *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -959,7 +960,7 @@ class DataObjectGet:
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -978,7 +979,7 @@ class DataObjectGet:
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class DataObjectIterate:
     @overload
@@ -987,7 +988,7 @@ class DataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1025,7 +1026,7 @@ class DataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None | Rough = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1039,7 +1040,7 @@ class DataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class DataObjectExport:
     @overload
@@ -1048,7 +1049,7 @@ class DataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1086,7 +1087,7 @@ class DataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1100,7 +1101,7 @@ class DataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class DataObjectDelete(Generic[_KnownName]):
     @overload
@@ -1137,14 +1138,14 @@ class DataObjectExists(Generic[_KnownName]):
     ) -> bool: ...
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
     update: DataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
     replace: DataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
     get_by_id: DataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
-    get: DataObjectGet | AddTenantToGet[_Untenanted] | _ObjectsOrPages
+    get: DataObjectGet | AddTenantToGet[_Untenanted] | _Objects
     iterate: DataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
     export: DataObjectExport | AddTenantToExport[_Untenanted] | _Exports
     delete: DataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
@@ -1160,15 +1161,13 @@ class CheckedDataObject(
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
 
-class ReadyDataObject(
-    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports]
-):
+class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate | _Writes
     update: DataObjectUpdate | _Writes
     replace: DataObjectReplace | _Writes
     get_by_id: DataObjectGetById | _Objects
-    get: DataObjectGet | _ObjectsOrPages
+    get: DataObjectGet | _Objects
     iterate: DataObjectIterate | _Iterations
     export: DataObjectExport | _Exports
     delete: DataObjectDelete[_KnownName]
@@ -1176,7 +1175,7 @@ class ReadyDataObject(
 
 class QueryGet(Generic[_State]):
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never: ...
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self,
@@ -1217,7 +1216,7 @@ class QueryGet(Generic[_State]):
 
 class QueryAggregate(Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> Never: ...
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -1229,7 +1228,7 @@ class QueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
 
-class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates]):
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: QueryGet[_State] | _Gets
     aggregate: QueryAggregate[_State] | _Aggregates
 
@@ -1841,7 +1840,7 @@ class AsyncDataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1853,7 +1852,7 @@ class AsyncDataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1864,7 +1863,7 @@ class AsyncDataObjectGetById:
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class AsyncDataObjectGet:
     @overload
@@ -1873,7 +1872,7 @@ class AsyncDataObjectGet:
         *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1894,7 +1893,7 @@ class AsyncDataObjectGet:
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
         offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1913,7 +1912,7 @@ class AsyncDataObjectGet:
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class AsyncDataObjectIterate:
     @overload
@@ -1922,7 +1921,7 @@ class AsyncDataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1960,7 +1959,7 @@ class AsyncDataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None | Rough = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1974,7 +1973,7 @@ class AsyncDataObjectIterate:
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class AsyncDataObjectExport:
     @overload
@@ -1983,7 +1982,7 @@ class AsyncDataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -2021,7 +2020,7 @@ class AsyncDataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> Never: ...
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -2035,7 +2034,7 @@ class AsyncDataObjectExport:
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed,
-    ) -> Never: ...
+    ) -> NoResult: ...
 
 class AsyncDataObjectDelete(Generic[_KnownName]):
     @overload
@@ -2072,15 +2071,14 @@ class AsyncDataObjectExists(Generic[_KnownName]):
     ) -> bool: ...
 
 class AsyncCheckedDataObject(
-    AsyncDataObject,
-    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
     update: AsyncDataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
     replace: AsyncDataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
     get_by_id: AsyncDataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
-    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _ObjectsOrPages
+    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _Objects
     iterate: AsyncDataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
     export: AsyncDataObjectExport | AddTenantToExport[_Untenanted] | _Exports
     delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
@@ -2097,16 +2095,14 @@ class AsyncCheckedDataObject(
     ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[
-        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports,
-    ]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate | _Writes
     update: AsyncDataObjectUpdate | _Writes
     replace: AsyncDataObjectReplace | _Writes
     get_by_id: AsyncDataObjectGetById | _Objects
-    get: AsyncDataObjectGet | _ObjectsOrPages
+    get: AsyncDataObjectGet | _Objects
     iterate: AsyncDataObjectIterate | _Iterations
     export: AsyncDataObjectExport | _Exports
     delete: AsyncDataObjectDelete[_KnownName]
@@ -2114,7 +2110,7 @@ class AsyncReadyDataObject(
 
 class AsyncQueryGet(Generic[_State]):
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never: ...
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self,
@@ -2155,7 +2151,7 @@ class AsyncQueryGet(Generic[_State]):
 
 class AsyncQueryAggregate(Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> Never: ...
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -2167,7 +2163,7 @@ class AsyncQueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
 
-class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates]):
+class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: AsyncQueryGet[_State] | _Gets
     aggregate: AsyncQueryAggregate[_State] | _Aggregates
 

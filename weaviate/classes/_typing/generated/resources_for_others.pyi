@@ -33,21 +33,12 @@ from weaviate.aio.typed_queries import AsyncTypedGet
 from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
 from weaviate.backup.backup import Backup
-from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import BackupLocation
-from weaviate.backup.backup_options import BackupOptions
-from weaviate.backup.backup_options import RestoreOptions
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
-from weaviate.batch.settings import Callback
-from weaviate.batch.settings import WeaviateErrorRetryConf
-from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
-from weaviate.classes._typing.for_others import BuiltDict
-from weaviate.classes._typing.for_others import BuiltNames
-from weaviate.classes._typing.for_others import Computed
+from weaviate.classes._typing.for_others import NoResult
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -77,13 +68,9 @@ from weaviate.gql.argument_checker import Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
 from weaviate.schema.crud_schema import Schema
-from weaviate.schema.crud_schema import Tenant
 from weaviate.schema.properties.crud_properties import Property
-from weaviate.schema.types import ClassSettings
-from weaviate.schema.types import PropertySettings
 from weaviate.types import AnyDict
 from weaviate.types import ClassName
-from weaviate.types import JsonObject
 from weaviate.types import PydanticModel
 from weaviate.types import TimeoutConfig
 from weaviate.types import UUID
@@ -103,125 +90,125 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
-_ObjectsOrPages = TypeVar("_ObjectsOrPages", covariant=True)
+_Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject:
     @overload
     def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchAddReference:
     @overload
     def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: str | type[queries.NeedsNoTenant], *args: Any,
         **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
         to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchDeleteObjects:
     @overload
     def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchImportObjects:
     @overload
     def __call__(self, objects: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToCreate:
     @overload
     def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToDelete:
     @overload
     def __call__(
         self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToExists:
     @overload
     def __call__(
         self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToExport:
     @overload
     def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToGet:
     @overload
@@ -229,16 +216,16 @@ class AddTenantToGet:
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
         class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
         consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToGetById:
     @overload
@@ -246,229 +233,124 @@ class AddTenantToGetById:
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
         class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToIterate:
     @overload
     def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReplace:
     @overload
     def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToUpdate:
     @overload
     def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceAdd:
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
         from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceDelete:
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
         from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceUpdate:
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
         from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
-    @overload
-    def create(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users.
-
-        `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options."""
-    @overload
-    def create(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
-    @overload
-    def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
-    @overload
-    def restore(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist.
-
-        `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
-        Users and roles are only restored on request: see `RestoreOptions`."""
-    @overload
-    def restore(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
-    @overload
-    def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
-    @overload
-    def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups.
-
-        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later."""
-    @overload
-    def get_all(self, backend: Computed) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups."""
-    @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
-    @overload
-    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
-    @overload
-    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
-    @overload
-    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
 
 class BatchAddDataObject:
     @overload
@@ -485,59 +367,25 @@ class BatchAddDataObject:
         then listed in `failed_objects` until you add it again."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
+        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    @overload
-    def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """Add an object to the batch and return its uuid."""
 
-class BatchAddReference(Generic[_KnownName, _Reference]):
-    @overload
+class BatchAddReference:
     def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
-        from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
         reference is then listed in `failed_references` until you add it again."""
-    @overload
-    def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    @overload
-    def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
-        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    @overload
-    def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: Computed, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
 
-class BatchImportObjects(Generic[_KnownName]):
-    @overload
+class BatchImportObjects:
     def __call__(
-        self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
+        self, objects: Objects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
@@ -575,27 +423,6 @@ class BatchImportObjects(Generic[_KnownName]):
         In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
-    @overload
-    def __call__(
-        self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
-    @overload
-    def __call__(
-        self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
-    @overload
-    def __call__(
-        self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
 class BatchUpdateObjects:
     @overload
@@ -649,7 +476,7 @@ class BatchUpdateObjects:
 class BatchDeleteObjects:
     @overload
     def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
+        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
@@ -670,102 +497,24 @@ class BatchDeleteObjects:
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    def __call__(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
+        self, class_name: str, where: Where | AnyDict | Condition[Any], output: str = "minimal", dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
     add_data_object: BatchAddDataObject | AddTenantToBatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    add_reference: BatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Add an object to the batch and return its uuid."""
+    add_reference: BatchAddReference | AddTenantToBatchAddReference
+    """Add a cross-reference to the batch."""
+    import_objects: BatchImportObjects | AddTenantToBatchImportObjects
+    """Import any number of objects with the settings of this batch."""
     update_objects: BatchUpdateObjects | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: BatchDeleteObjects | AddTenantToBatchDeleteObjects | _Deletes
@@ -773,45 +522,21 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     add_data_object: BatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    add_reference: BatchAddReference[_KnownName, _Reference]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    import_objects: BatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Add an object to the batch and return its uuid."""
+    add_reference: BatchAddReference
+    """Add a cross-reference to the batch."""
+    import_objects: BatchImportObjects
+    """Import any number of objects with the settings of this batch."""
     delete_objects: BatchDeleteObjects | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
-    @overload
-    def get_nodes_status(
-        self, class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 
-        `output` is "minimal" or "verbose". Servers 1.24 and later list shards only with "verbose".
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> [node["status"] for node in client.cluster.get_nodes_status()]
-        ['HEALTHY']"""
-    @overload
-    def get_nodes_status(
-        self, class_name: Computed, output: str | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
-    @overload
-    def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
-
-class ReferenceAdd(Generic[_KnownName, _Reference]):
-    @overload
+class ReferenceAdd:
     def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Add a reference.
 
@@ -820,135 +545,45 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         >>> client.schema.create_class({"class": "Article", "properties": [{"name": "next", "dataType": ["Article"]}]})
         >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
         >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
 
-class ReferenceDelete(Generic[_KnownName, _Reference]):
-    @overload
+class ReferenceDelete:
     def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
 
-class ReferenceUpdate(Generic[_KnownName, _Reference]):
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
+class ReferenceUpdate:
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd
+    add: ReferenceAdd | AddTenantToReferenceAdd
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete
-    """Delete all references from the property to one target object. It is not an error if there are none."""
-    update: ReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    delete: ReferenceDelete | AddTenantToReferenceDelete
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate | AddTenantToReferenceUpdate
+    """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference]
+    add: ReferenceAdd
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
-    update: ReferenceUpdate[_KnownName, _Reference]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    delete: ReferenceDelete
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate
+    """Replace all references of the property."""
 
 class DataObjectCreate:
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
@@ -960,38 +595,17 @@ class DataObjectCreate:
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """Create an object and return its uuid."""
 
 class DataObjectUpdate:
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
@@ -1007,37 +621,17 @@ class DataObjectUpdate:
         {'title': 'Currents', 'words': 3}"""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """Change some properties of an object."""
 
 class DataObjectReplace:
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
 
@@ -1047,37 +641,17 @@ class DataObjectReplace:
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """Replace an object."""
 
 class DataObjectGetById:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid, or None if it does not exist.
@@ -1092,29 +666,16 @@ class DataObjectGetById:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid, or None if it does not exist."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> Never:
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
 class DataObjectGet:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> A | None:
@@ -1128,41 +689,19 @@ class DataObjectGet:
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid."""
 
 class DataObjectIterate:
     @overload
@@ -1171,7 +710,7 @@ class DataObjectIterate:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -1197,7 +736,7 @@ class DataObjectIterate:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -1205,7 +744,7 @@ class DataObjectIterate:
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -1214,7 +753,7 @@ class DataObjectIterate:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -1222,24 +761,8 @@ class DataObjectIterate:
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> Never:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> Never:
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
 class DataObjectExport:
@@ -1249,7 +772,7 @@ class DataObjectExport:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -1286,7 +809,7 @@ class DataObjectExport:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1294,7 +817,7 @@ class DataObjectExport:
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1303,7 +826,7 @@ class DataObjectExport:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1311,128 +834,70 @@ class DataObjectExport:
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Never:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> Never:
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class DataObjectDelete(Generic[_KnownName]):
-    @overload
+class DataObjectDelete:
     def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
 
-class DataObjectExists(Generic[_KnownName]):
-    @overload
+class DataObjectExists:
     def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate | AddTenantToCreate | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: DataObjectUpdate | AddTenantToUpdate | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: DataObjectReplace | AddTenantToReplace | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: DataObjectGetById | AddTenantToGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | AddTenantToGet | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: DataObjectGet | AddTenantToGet | _Objects
+    """Return the object with this uuid."""
     iterate: DataObjectIterate | AddTenantToIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: DataObjectExport | AddTenantToExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName] | AddTenantToDelete
+    delete: DataObjectDelete | AddTenantToDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName] | AddTenantToExists
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
+    exists: DataObjectExists | AddTenantToExists
+    """Return True if the object exists on the server."""
 
-        Nothing is stored. The server reports an object without a uuid as invalid."""
-    @overload
-    def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`."""
-
-class ReadyDataObject(
-    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports]
-):
+class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: DataObjectUpdate | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: DataObjectReplace | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: DataObjectGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: DataObjectGet | _Objects
+    """Return the object with this uuid."""
     iterate: DataObjectIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: DataObjectExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName]
+    delete: DataObjectDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    exists: DataObjectExists
+    """Return True if the object exists on the server."""
 
 class QueryGet(Generic[_State]):
     @overload
@@ -1453,7 +918,7 @@ class QueryGet(Generic[_State]):
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
         objects. By default, it selects the uuid and all properties except references and blobs."""
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never:
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(
@@ -1493,7 +958,7 @@ class QueryGet(Generic[_State]):
 
 class QueryAggregate(Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> Never:
+    def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
@@ -1509,179 +974,16 @@ class QueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates]):
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: QueryGet[_State] | _Gets
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: QueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):
-    @overload
-    def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
-
-        `schema_property` is a dict, the path of a JSON file, or a URL.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article"})
-        >>> client.schema.property.create("Article", {"name": "title", "dataType": ["text"]})"""
-    @overload
-    def create(
-        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
-    ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
-    @overload
-    def create(
-        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
-    ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
-    @overload
-    def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
 
 class CheckedSchema(Schema, Generic[_KnownName]):
     property: CheckedProperty[_KnownName]
-    @overload
-    def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them.
-
-        If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
-        Repeat the call to add it."""
-    @overload
-    def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    def create(self, schema: BuiltDict[Computed]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are.
-
-        Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
-        and the error names the cross-reference. To add it, create the other class and repeat the call.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]})
-        >>> client.schema.exists("Article")
-        True"""
-    @overload
-    def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
-    @overload
-    def create_class(self, schema_class: BuiltDict[Computed]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
-    @overload
-    def delete_class(self, class_name: _KnownName | type[Model]) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist.
-
-        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing."""
-    @overload
-    def delete_class(self, class_name: Computed) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist."""
-    @overload
-    def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article"})
-        >>> client.schema.update_config("Article", {"vectorIndexConfig": {"ef": 100}})
-        >>> client.schema.get("Article")["vectorIndexConfig"]["ef"]
-        100"""
-    @overload
-    def update_config(self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    def update_config(self, class_name: Computed, config: ClassSettings | Mapping[str, Any]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    def update_config(self, class_name: ClassName, config: BuiltDict[Computed]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    def get(self, class_name: None = None) -> responses.Schema:
-        """Return the definition of a class, or the whole schema.
-
-        Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
-    @overload
-    def get(self, class_name: _KnownName | type[Model]) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
-    @overload
-    def get(self, class_name: Computed) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
-    @overload
-    def get_class_shards(
-        self, class_name: _KnownName | type[Model],
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
-    @overload
-    def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
-    @overload
-    def update_class_shard(
-        self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
-
-        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
-        shard."""
-    @overload
-    def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
-    @overload
-    def update_class_shard(
-        self, class_name: ClassName, status: Computed, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
-    @overload
-    def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "multiTenancyConfig": {"enabled": True}})
-        >>> client.schema.add_class_tenants("Article", [weaviate.Tenant("reader")])
-        >>> client.schema.get_class_tenants("Article")
-        [Tenant(name='reader', activity_status=<TenantActivityStatus.HOT: 'HOT'>)]"""
-    @overload
-    def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
-    @overload
-    def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored.
-
-        `class_name` can be an alias only if `apply` made that alias. Any other alias raises an error."""
-    @overload
-    def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored."""
-    @overload
-    def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
-        """Return the tenants of a class."""
-    @overload
-    def get_class_tenants(self, class_name: Computed) -> list[Tenant]:
-        """Return the tenants of a class."""
-    @overload
-    def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
-    @overload
-    def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
-    @overload
-    def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
-    @overload
-    def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
-    @overload
-    def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
-    @overload
-    def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
 
 class CheckedClient(Client[RestT_co]):
     def __rest__(self, api: RestT_co, /) -> RestT_co: ...
@@ -1708,121 +1010,16 @@ class CheckedClient(Client[RestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
 
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
-    @overload
-    async def create(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users.
-
-        `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist.
-
-        `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
-        Users and roles are only restored on request: see `RestoreOptions`."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
-    @overload
-    async def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups.
-
-        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later."""
-    @overload
-    async def get_all(self, backend: Computed) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups."""
-    @overload
-    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
-    @overload
-    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
-    @overload
-    async def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
-    @overload
-    async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
 
 class AsyncBatchAddDataObject:
     @overload
@@ -1839,59 +1036,25 @@ class AsyncBatchAddDataObject:
         then listed in `failed_objects` until you add it again."""
     @overload
     async def __call__(
-        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
+        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """Add an object to the batch and return its uuid."""
 
-class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
-    @overload
+class AsyncBatchAddReference:
     async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
-        from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
+        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None, tenant: str | None = None,
     ) -> None:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
         reference is then listed in `failed_references` until you add it again."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
-        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: Computed, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
 
-class AsyncBatchImportObjects(Generic[_KnownName]):
-    @overload
+class AsyncBatchImportObjects:
     async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
+        self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
@@ -1929,27 +1092,6 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
 class AsyncBatchUpdateObjects:
     @overload
@@ -2003,7 +1145,7 @@ class AsyncBatchUpdateObjects:
 class AsyncBatchDeleteObjects:
     @overload
     async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
+        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
@@ -2017,102 +1159,24 @@ class AsyncBatchDeleteObjects:
     @overload
     async def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     async def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    async def __call__(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
+        self, class_name: str, where: Where | AnyDict | Condition[Any], output: str = "minimal", dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
     add_data_object: AsyncBatchAddDataObject | AddTenantToBatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Add an object to the batch and return its uuid."""
+    add_reference: AsyncBatchAddReference | AddTenantToBatchAddReference
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects | AddTenantToBatchImportObjects
+    """Import any number of objects with the settings of this batch."""
     update_objects: AsyncBatchUpdateObjects | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: AsyncBatchDeleteObjects | AddTenantToBatchDeleteObjects | _Deletes
@@ -2120,209 +1184,79 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     add_data_object: AsyncBatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
-    import_objects: AsyncBatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Add an object to the batch and return its uuid."""
+    add_reference: AsyncBatchAddReference
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects
+    """Import any number of objects with the settings of this batch."""
     delete_objects: AsyncBatchDeleteObjects | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
-    @overload
-    async def get_nodes_status(
-        self, class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 
-        `output` is "minimal" or "verbose". Servers 1.24 and later list shards only with "verbose"."""
-    @overload
-    async def get_nodes_status(
-        self, class_name: Computed, output: str | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
-    @overload
-    async def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
-
-class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
-    @overload
+class AsyncReferenceAdd:
     async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Add a reference."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
 
-class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
-    @overload
+class AsyncReferenceDelete:
     async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
+        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
 
-class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
+class AsyncReferenceUpdate:
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
+        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd
+    add: AsyncReferenceAdd | AddTenantToReferenceAdd
     """Add a reference."""
-    delete: AsyncReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete
-    """Delete all references from the property to one target object. It is not an error if there are none."""
-    update: AsyncReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    delete: AsyncReferenceDelete | AddTenantToReferenceDelete
+    """Delete all references from the property to one target object."""
+    update: AsyncReferenceUpdate | AddTenantToReferenceUpdate
+    """Replace all references of the property."""
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference]
+    add: AsyncReferenceAdd
     """Add a reference."""
-    delete: AsyncReferenceDelete[_KnownName, _Reference]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
-    update: AsyncReferenceUpdate[_KnownName, _Reference]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    delete: AsyncReferenceDelete
+    """Delete all references from the property to one target object."""
+    update: AsyncReferenceUpdate
+    """Replace all references of the property."""
 
 class AsyncDataObjectCreate:
     @overload
     async def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """Create an object and return its uuid."""
 
 class AsyncDataObjectUpdate:
     @overload
     async def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
@@ -2331,37 +1265,17 @@ class AsyncDataObjectUpdate:
         references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """Change some properties of an object."""
 
 class AsyncDataObjectReplace:
     @overload
     async def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
 
@@ -2371,37 +1285,17 @@ class AsyncDataObjectReplace:
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """Replace an object."""
 
 class AsyncDataObjectGetById:
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid, or None if it does not exist.
@@ -2410,29 +1304,16 @@ class AsyncDataObjectGetById:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid, or None if it does not exist."""
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> Never:
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
 class AsyncDataObjectGet:
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> A | None:
@@ -2446,41 +1327,19 @@ class AsyncDataObjectGet:
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid."""
 
 class AsyncDataObjectIterate:
     @overload
@@ -2489,7 +1348,7 @@ class AsyncDataObjectIterate:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -2508,7 +1367,7 @@ class AsyncDataObjectIterate:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -2516,7 +1375,7 @@ class AsyncDataObjectIterate:
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -2525,7 +1384,7 @@ class AsyncDataObjectIterate:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -2533,24 +1392,8 @@ class AsyncDataObjectIterate:
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> Never:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> Never:
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
 class AsyncDataObjectExport:
@@ -2560,7 +1403,7 @@ class AsyncDataObjectExport:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -2589,7 +1432,7 @@ class AsyncDataObjectExport:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -2597,7 +1440,7 @@ class AsyncDataObjectExport:
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -2606,7 +1449,7 @@ class AsyncDataObjectExport:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -2614,131 +1457,72 @@ class AsyncDataObjectExport:
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Never:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> Never:
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class AsyncDataObjectDelete(Generic[_KnownName]):
-    @overload
+class AsyncDataObjectDelete:
     async def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
 
-class AsyncDataObjectExists(Generic[_KnownName]):
-    @overload
+class AsyncDataObjectExists:
     async def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
 
 class AsyncCheckedDataObject(
-    AsyncDataObject,
-    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate | AddTenantToCreate | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: AsyncDataObjectUpdate | AddTenantToUpdate | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: AsyncDataObjectReplace | AddTenantToReplace | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: AsyncDataObjectGetById | AddTenantToGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet | AddTenantToGet | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: AsyncDataObjectGet | AddTenantToGet | _Objects
+    """Return the object with this uuid."""
     iterate: AsyncDataObjectIterate | AddTenantToIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport | AddTenantToExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete
+    delete: AsyncDataObjectDelete | AddTenantToDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists[_KnownName] | AddTenantToExists
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    async def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
-
-        Nothing is stored. The server reports an object without a uuid as invalid."""
-    @overload
-    async def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`."""
+    exists: AsyncDataObjectExists | AddTenantToExists
+    """Return True if the object exists on the server."""
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[
-        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports,
-    ]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: AsyncDataObjectUpdate | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: AsyncDataObjectReplace | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: AsyncDataObjectGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: AsyncDataObjectGet | _Objects
+    """Return the object with this uuid."""
     iterate: AsyncDataObjectIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete[_KnownName]
+    delete: AsyncDataObjectDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists[_KnownName]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    exists: AsyncDataObjectExists
+    """Return True if the object exists on the server."""
 
 class AsyncQueryGet(Generic[_State]):
     @overload
@@ -2754,7 +1538,7 @@ class AsyncQueryGet(Generic[_State]):
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
         objects. By default, it selects the uuid and all properties except references and blobs."""
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never:
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(
@@ -2794,7 +1578,7 @@ class AsyncQueryGet(Generic[_State]):
 
 class AsyncQueryAggregate(Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> Never:
+    def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
@@ -2810,156 +1594,16 @@ class AsyncQueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates]):
+class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: AsyncQueryGet[_State] | _Gets
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: AsyncQueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
-    @overload
-    async def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
-
-        `schema_property` is a dict, the path of a JSON file, or a URL."""
-    @overload
-    async def create(
-        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
-    ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
-    @overload
-    async def create(
-        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
-    ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
-    @overload
-    async def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     property: AsyncCheckedProperty[_KnownName]
-    @overload
-    async def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them.
-
-        If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
-        Repeat the call to add it."""
-    @overload
-    async def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    async def create(self, schema: BuiltDict[Computed]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    async def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are.
-
-        Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
-        and the error names the cross-reference. To add it, create the other class and repeat the call."""
-    @overload
-    async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
-    @overload
-    async def create_class(self, schema_class: BuiltDict[Computed]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
-    @overload
-    async def delete_class(self, class_name: _KnownName | type[Model]) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist.
-
-        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing."""
-    @overload
-    async def delete_class(self, class_name: Computed) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist."""
-    @overload
-    async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    async def update_config(
-        self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
-    ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    async def update_config(self, class_name: Computed, config: ClassSettings | Mapping[str, Any]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    async def update_config(self, class_name: ClassName, config: BuiltDict[Computed]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
-    @overload
-    async def get(self, class_name: None = None) -> responses.Schema:
-        """Return the definition of a class, or the whole schema.
-
-        Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
-    @overload
-    async def get(self, class_name: _KnownName | type[Model]) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
-    @overload
-    async def get(self, class_name: Computed) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
-    @overload
-    async def get_class_shards(
-        self, class_name: _KnownName | type[Model],
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
-    @overload
-    async def get_class_shards(self, class_name: Computed) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
-    @overload
-    async def update_class_shard(
-        self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
-
-        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
-        shard."""
-    @overload
-    async def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
-    @overload
-    async def update_class_shard(
-        self, class_name: ClassName, status: Computed, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
-    @overload
-    async def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
-    @overload
-    async def add_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
-    @overload
-    async def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored.
-
-        `class_name` can be an alias only if `apply` made that alias. Any other alias raises an error."""
-    @overload
-    async def remove_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored."""
-    @overload
-    async def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
-        """Return the tenants of a class."""
-    @overload
-    async def get_class_tenants(self, class_name: Computed) -> list[Tenant]:
-        """Return the tenants of a class."""
-    @overload
-    async def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
-    @overload
-    async def get_class_tenant(self, class_name: Computed, tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
-    @overload
-    async def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
-    @overload
-    async def tenant_exists(self, class_name: Computed, tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
-    @overload
-    async def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
-    @overload
-    async def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
 
 class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
     def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...
@@ -2986,11 +1630,11 @@ class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""

@@ -50,6 +50,7 @@ from weaviate.classes._typing.for_pyright import BuiltNames
 from weaviate.classes._typing.for_pyright import COMPUTED
 from weaviate.classes._typing.for_pyright import Computed
 from weaviate.classes._typing.for_pyright import ComputedDict
+from weaviate.classes._typing.for_pyright import NoResult
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -105,175 +106,175 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
-_ObjectsOrPages = TypeVar("_ObjectsOrPages", covariant=True)
+_Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchAddReference(Generic[_Untenanted]):
     @overload
     def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
         **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
         to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchDeleteObjects(Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToBatchImportObjects(Generic[_Untenanted]):
     @overload
     def __call__(
         self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, objects: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToCreate(Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToDelete(Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToExists(Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToExport(Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToGet(Generic[_Untenanted]):
     @overload
@@ -281,22 +282,22 @@ class AddTenantToGet(Generic[_Untenanted]):
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
         class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
         consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToGetById(Generic[_Untenanted]):
     @overload
@@ -304,164 +305,164 @@ class AddTenantToGetById(Generic[_Untenanted]):
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
         class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToIterate(Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReplace(Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToUpdate(Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
         *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceAdd(Generic[_Untenanted]):
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
         from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceDelete(Generic[_Untenanted]):
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
         from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class AddTenantToReferenceUpdate(Generic[_Untenanted]):
     @overload
     def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
         from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """For a computed argument."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
         consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
     ) -> Never:
-        """A multi-tenant class needs `tenant=`, or a client from `with_options(tenant=...)`."""
+        """A multi-tenant class needs a tenant."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     @overload
@@ -483,7 +484,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
@@ -491,7 +492,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
@@ -499,7 +500,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     def get_create_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
@@ -510,7 +511,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
+        """For a computed argument."""
     @overload
     def restore(
         self, backup_id: str, backend: dicts.Backend,
@@ -528,21 +529,21 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     def get_restore_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
@@ -553,7 +554,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
+        """For a computed argument."""
     @overload
     def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
@@ -563,7 +564,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def get_all(
         self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups."""
+        """For a computed argument."""
     @overload
     def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
@@ -572,7 +573,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
+        """For a computed argument."""
     @overload
     def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
@@ -581,7 +582,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
+        """For a computed argument."""
 
 class BatchAddDataObject(Generic[_KnownName]):
     @overload
@@ -601,21 +602,21 @@ class BatchAddDataObject(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """Add an object to the batch and return its uuid."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """For a computed argument."""
 
 class BatchAddReference(Generic[_KnownName, _Reference]):
     @overload
@@ -635,14 +636,14 @@ class BatchAddReference(Generic[_KnownName, _Reference]):
         to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
@@ -650,7 +651,7 @@ class BatchAddReference(Generic[_KnownName, _Reference]):
         to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
 
 class BatchImportObjects(Generic[_KnownName]):
     @overload
@@ -699,14 +700,14 @@ class BatchImportObjects(Generic[_KnownName]):
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """Import any number of objects with the settings of this batch."""
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """Import any number of objects with the settings of this batch."""
     @overload
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
@@ -714,7 +715,7 @@ class BatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """For a computed argument."""
 
 class BatchUpdateObjects(Generic[_KnownName]):
     @overload
@@ -805,7 +806,7 @@ class BatchDeleteObjects(Generic[_KnownName]):
         tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+        """For a computed argument."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -844,7 +845,7 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -881,13 +882,13 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
+        """For a computed argument."""
     add_data_object: BatchAddDataObject[_KnownName] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+    """Add an object to the batch and return its uuid."""
     add_reference: BatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+    """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Import any number of objects with the settings of this batch."""
     update_objects: BatchUpdateObjects[_KnownName] | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: BatchDeleteObjects[_KnownName] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
@@ -895,11 +896,11 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     add_data_object: BatchAddDataObject[_KnownName] | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+    """Add an object to the batch and return its uuid."""
     add_reference: BatchAddReference[_KnownName, _Reference]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+    """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Import any number of objects with the settings of this batch."""
     delete_objects: BatchDeleteObjects[_KnownName] | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
@@ -921,13 +922,13 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
         self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
+        """For a computed argument."""
     @overload
     def get_nodes_status(
         self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
+        """For a computed argument."""
 
 class ReferenceAdd(Generic[_KnownName, _Reference]):
     @overload
@@ -951,7 +952,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -959,7 +960,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -967,7 +968,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -975,7 +976,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
 
 class ReferenceDelete(Generic[_KnownName, _Reference]):
     @overload
@@ -993,7 +994,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1001,7 +1002,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1009,7 +1010,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1017,7 +1018,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
 
 class ReferenceUpdate(Generic[_KnownName, _Reference]):
     @overload
@@ -1035,7 +1036,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1044,7 +1045,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1052,7 +1053,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1060,23 +1061,23 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
     add: ReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
     """Add a reference."""
     delete: ReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
+    """Delete all references from the property to one target object."""
     update: ReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     add: ReferenceAdd[_KnownName, _Reference]
     """Add a reference."""
     delete: ReferenceDelete[_KnownName, _Reference]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
+    """Delete all references from the property to one target object."""
     update: ReferenceUpdate[_KnownName, _Reference]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    """Replace all references of the property."""
 
 class DataObjectCreate(Generic[_KnownName]):
     @overload
@@ -1098,7 +1099,7 @@ class DataObjectCreate(Generic[_KnownName]):
         uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """Create an object and return its uuid."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -1106,21 +1107,21 @@ class DataObjectCreate(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
 
 class DataObjectUpdate(Generic[_KnownName]):
     @overload
@@ -1145,7 +1146,7 @@ class DataObjectUpdate(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """Change some properties of an object."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -1153,21 +1154,21 @@ class DataObjectUpdate(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
 
 class DataObjectReplace(Generic[_KnownName]):
     @overload
@@ -1186,7 +1187,7 @@ class DataObjectReplace(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """Replace an object."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -1194,21 +1195,21 @@ class DataObjectReplace(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
 
 class DataObjectGetById(Generic[_KnownName]):
     @overload
@@ -1231,7 +1232,7 @@ class DataObjectGetById(Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
     @overload
     def __call__(
@@ -1239,14 +1240,14 @@ class DataObjectGetById(Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Return the object with this uuid, or None if it does not exist."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class DataObjectGet(Generic[_KnownName]):
     @overload
@@ -1270,15 +1271,15 @@ class DataObjectGet(Generic[_KnownName]):
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    ) -> NoResult:
+        """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1286,7 +1287,7 @@ class DataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1294,15 +1295,15 @@ class DataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class DataObjectIterate(Generic[_KnownName]):
     @overload
@@ -1365,7 +1366,7 @@ class DataObjectIterate(Generic[_KnownName]):
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
     def __call__(
@@ -1374,15 +1375,15 @@ class DataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class DataObjectExport(Generic[_KnownName]):
     @overload
@@ -1456,7 +1457,7 @@ class DataObjectExport(Generic[_KnownName]):
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
     def __call__(
@@ -1466,7 +1467,7 @@ class DataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1474,8 +1475,8 @@ class DataObjectExport(Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> Never:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class DataObjectDelete(Generic[_KnownName]):
     @overload
@@ -1492,13 +1493,13 @@ class DataObjectDelete(Generic[_KnownName]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+        """For a computed argument."""
 
 class DataObjectExists(Generic[_KnownName]):
     @overload
@@ -1512,28 +1513,28 @@ class DataObjectExists(Generic[_KnownName]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+        """For a computed argument."""
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate[_KnownName] | AddTenantToCreate[_Untenanted] | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: DataObjectUpdate[_KnownName] | AddTenantToUpdate[_Untenanted] | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: DataObjectReplace[_KnownName] | AddTenantToReplace[_Untenanted] | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: DataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: DataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
+    """Return the object with this uuid."""
     iterate: DataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: DataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
@@ -1541,7 +1542,7 @@ class CheckedDataObject(
     delete: DataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: DataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    """Return True if the object exists on the server."""
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
@@ -1556,22 +1557,20 @@ class CheckedDataObject(
         uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`."""
+        """For a computed argument."""
 
-class ReadyDataObject(
-    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports]
-):
+class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
     create: DataObjectCreate[_KnownName] | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: DataObjectUpdate[_KnownName] | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: DataObjectReplace[_KnownName] | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: DataObjectGetById[_KnownName] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: DataObjectGet[_KnownName] | _Objects
+    """Return the object with this uuid."""
     iterate: DataObjectIterate[_KnownName] | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: DataObjectExport[_KnownName] | _Exports
@@ -1579,7 +1578,7 @@ class ReadyDataObject(
     delete: DataObjectDelete[_KnownName]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: DataObjectExists[_KnownName]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    """Return True if the object exists on the server."""
 
 class QueryGet(Generic[_State]):
     @overload
@@ -1600,7 +1599,7 @@ class QueryGet(Generic[_State]):
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
         objects. By default, it selects the uuid and all properties except references and blobs."""
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never:
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(
@@ -1646,7 +1645,7 @@ class QueryAggregate(Generic[_State]):
     ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
-    def __call__(self, class_name: str) -> Never:
+    def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
@@ -1657,8 +1656,8 @@ class QueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates]):
-    get: QueryGet[_State] | _Gets
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
+    get: QueryGet[_State] | _Gets | _Selections
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: QueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -1678,19 +1677,19 @@ class CheckedProperty(Property, Generic[_KnownName]):
     def create(
         self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """Add a property to a class."""
     @overload
     def create(
         self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """For a computed argument."""
     @overload
     def create(
         self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """For a computed argument."""
 
 class CheckedSchema(Schema, Generic[_KnownName]):
     property: CheckedProperty[_KnownName]
@@ -1721,10 +1720,10 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         True"""
     @overload
     def create_class(self, schema_class: ComputedDict[Computed]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
+        """Create one class."""
     @overload
     def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
+        """Create one class."""
     @overload
     def delete_class(self, class_name: _KnownName | type[Model]) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -1734,7 +1733,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def delete_class(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist."""
+        """For a computed argument."""
     @overload
     def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -1747,19 +1746,19 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         100"""
     @overload
     def update_config(self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName]) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """Change settings of a class."""
     @overload
     def update_config(
         self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """For a computed argument."""
     @overload
     def update_config(
         self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """For a computed argument."""
     @overload
     def get(self, class_name: None = None) -> responses.Schema:
         """Return the definition of a class, or the whole schema.
@@ -1772,7 +1771,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def get(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
+        """For a computed argument."""
     @overload
     def get_class_shards(
         self, class_name: _KnownName | type[Model],
@@ -1782,7 +1781,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def get_class_shards(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
+        """For a computed argument."""
     @overload
     def update_class_shard(
         self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
@@ -1796,13 +1795,13 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
+        """For a computed argument."""
     @overload
     def update_class_shard(
         self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
+        """For a computed argument."""
     @overload
     def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
@@ -1818,7 +1817,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
+        """For a computed argument."""
     @overload
     def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -1829,7 +1828,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored."""
+        """For a computed argument."""
     @overload
     def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -1837,7 +1836,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def get_class_tenants(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[Tenant]:
-        """Return the tenants of a class."""
+        """For a computed argument."""
     @overload
     def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -1846,7 +1845,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
+        """For a computed argument."""
     @overload
     def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -1855,7 +1854,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
+        """For a computed argument."""
     @overload
     def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
@@ -1864,7 +1863,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Set the activity status of tenants."""
+        """For a computed argument."""
 
 class CheckedClient(Client[RestT_co]):
     def __rest__(self, api: RestT_co, /) -> RestT_co: ...
@@ -1891,14 +1890,14 @@ class CheckedClient(Client[RestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
 
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     @overload
@@ -1920,7 +1919,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
@@ -1928,7 +1927,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
@@ -1936,7 +1935,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users."""
+        """For a computed argument."""
     @overload
     async def get_create_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
@@ -1947,7 +1946,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
+        """For a computed argument."""
     @overload
     async def restore(
         self, backup_id: str, backend: dicts.Backend,
@@ -1965,21 +1964,21 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist."""
+        """For a computed argument."""
     @overload
     async def get_restore_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
@@ -1990,7 +1989,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
+        """For a computed argument."""
     @overload
     async def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
@@ -2000,7 +1999,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def get_all(
         self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups."""
+        """For a computed argument."""
     @overload
     async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
@@ -2009,7 +2008,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
+        """For a computed argument."""
     @overload
     async def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
@@ -2018,7 +2017,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
     ) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
+        """For a computed argument."""
 
 class AsyncBatchAddDataObject(Generic[_KnownName]):
     @overload
@@ -2038,21 +2037,21 @@ class AsyncBatchAddDataObject(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """Add an object to the batch and return its uuid."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+        """For a computed argument."""
 
 class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
     @overload
@@ -2072,14 +2071,14 @@ class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
         to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
@@ -2087,7 +2086,7 @@ class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
         to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+        """For a computed argument."""
 
 class AsyncBatchImportObjects(Generic[_KnownName]):
     @overload
@@ -2136,14 +2135,14 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """Import any number of objects with the settings of this batch."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """Import any number of objects with the settings of this batch."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
@@ -2151,7 +2150,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row."""
+        """For a computed argument."""
 
 class AsyncBatchUpdateObjects(Generic[_KnownName]):
     @overload
@@ -2235,7 +2234,7 @@ class AsyncBatchDeleteObjects(Generic[_KnownName]):
         tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+        """For a computed argument."""
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -2274,7 +2273,7 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -2311,13 +2310,13 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults."""
+        """For a computed argument."""
     add_data_object: AsyncBatchAddDataObject[_KnownName] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+    """Add an object to the batch and return its uuid."""
     add_reference: AsyncBatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+    """Add a cross-reference to the batch."""
     import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Import any number of objects with the settings of this batch."""
     update_objects: AsyncBatchUpdateObjects[_KnownName] | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: AsyncBatchDeleteObjects[_KnownName] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
@@ -2325,11 +2324,11 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     add_data_object: AsyncBatchAddDataObject[_KnownName] | _Writes
-    """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it."""
+    """Add an object to the batch and return its uuid."""
     add_reference: AsyncBatchAddReference[_KnownName, _Reference]
-    """Add a cross-reference to the batch. It is sent after the objects that were added before it."""
+    """Add a cross-reference to the batch."""
     import_objects: AsyncBatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch. The result accounts for every row."""
+    """Import any number of objects with the settings of this batch."""
     delete_objects: AsyncBatchDeleteObjects[_KnownName] | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
@@ -2346,13 +2345,13 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
         self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
+        """For a computed argument."""
     @overload
     async def get_nodes_status(
         self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class."""
+        """For a computed argument."""
 
 class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
     @overload
@@ -2370,7 +2369,7 @@ class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2378,7 +2377,7 @@ class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2386,7 +2385,7 @@ class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2394,7 +2393,7 @@ class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add a reference."""
+        """For a computed argument."""
 
 class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
     @overload
@@ -2412,7 +2411,7 @@ class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2420,7 +2419,7 @@ class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2428,7 +2427,7 @@ class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -2436,7 +2435,7 @@ class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+        """For a computed argument."""
 
 class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
     @overload
@@ -2454,7 +2453,7 @@ class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -2463,7 +2462,7 @@ class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -2471,7 +2470,7 @@ class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -2479,23 +2478,23 @@ class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+        """For a computed argument."""
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
     add: AsyncReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
     """Add a reference."""
     delete: AsyncReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
+    """Delete all references from the property to one target object."""
     update: AsyncReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    """Replace all references of the property."""
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
     add: AsyncReferenceAdd[_KnownName, _Reference]
     """Add a reference."""
     delete: AsyncReferenceDelete[_KnownName, _Reference]
-    """Delete all references from the property to one target object. It is not an error if there are none."""
+    """Delete all references from the property to one target object."""
     update: AsyncReferenceUpdate[_KnownName, _Reference]
-    """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    """Replace all references of the property."""
 
 class AsyncDataObjectCreate(Generic[_KnownName]):
     @overload
@@ -2512,7 +2511,7 @@ class AsyncDataObjectCreate(Generic[_KnownName]):
         uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """Create an object and return its uuid."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -2520,21 +2519,21 @@ class AsyncDataObjectCreate(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+        """For a computed argument."""
 
 class AsyncDataObjectUpdate(Generic[_KnownName]):
     @overload
@@ -2552,7 +2551,7 @@ class AsyncDataObjectUpdate(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """Change some properties of an object."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -2560,21 +2559,21 @@ class AsyncDataObjectUpdate(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+        """For a computed argument."""
 
 class AsyncDataObjectReplace(Generic[_KnownName]):
     @overload
@@ -2593,7 +2592,7 @@ class AsyncDataObjectReplace(Generic[_KnownName]):
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """Replace an object."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
@@ -2601,21 +2600,21 @@ class AsyncDataObjectReplace(Generic[_KnownName]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
+        """For a computed argument."""
 
 class AsyncDataObjectGetById(Generic[_KnownName]):
     @overload
@@ -2632,7 +2631,7 @@ class AsyncDataObjectGetById(Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
     @overload
     async def __call__(
@@ -2640,14 +2639,14 @@ class AsyncDataObjectGetById(Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Return the object with this uuid, or None if it does not exist."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class AsyncDataObjectGet(Generic[_KnownName]):
     @overload
@@ -2671,15 +2670,15 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    ) -> NoResult:
+        """Return the object with this uuid."""
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -2687,7 +2686,7 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -2695,15 +2694,15 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[A]:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class AsyncDataObjectIterate(Generic[_KnownName]):
     @overload
@@ -2759,7 +2758,7 @@ class AsyncDataObjectIterate(Generic[_KnownName]):
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
     def __call__(
@@ -2768,15 +2767,15 @@ class AsyncDataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Never:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class AsyncDataObjectExport(Generic[_KnownName]):
     @overload
@@ -2842,7 +2841,7 @@ class AsyncDataObjectExport(Generic[_KnownName]):
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Never:
+    ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
     def __call__(
@@ -2852,7 +2851,7 @@ class AsyncDataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+        """For a computed argument."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -2860,8 +2859,8 @@ class AsyncDataObjectExport(Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> Never:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> NoResult:
+        """For a computed argument."""
 
 class AsyncDataObjectDelete(Generic[_KnownName]):
     @overload
@@ -2878,13 +2877,13 @@ class AsyncDataObjectDelete(Generic[_KnownName]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+        """For a computed argument."""
 
 class AsyncDataObjectExists(Generic[_KnownName]):
     @overload
@@ -2898,29 +2897,28 @@ class AsyncDataObjectExists(Generic[_KnownName]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+        """For a computed argument."""
     @overload
     async def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+        """For a computed argument."""
 
 class AsyncCheckedDataObject(
-    AsyncDataObject,
-    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate[_KnownName] | AddTenantToCreate[_Untenanted] | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: AsyncDataObjectUpdate[_KnownName] | AddTenantToUpdate[_Untenanted] | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: AsyncDataObjectReplace[_KnownName] | AddTenantToReplace[_Untenanted] | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: AsyncDataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: AsyncDataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
+    """Return the object with this uuid."""
     iterate: AsyncDataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
@@ -2928,7 +2926,7 @@ class AsyncCheckedDataObject(
     delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: AsyncDataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    """Return True if the object exists on the server."""
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
@@ -2943,24 +2941,22 @@ class AsyncCheckedDataObject(
         uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`."""
+        """For a computed argument."""
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[
-        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _ObjectsOrPages, _Iterations, _Exports,
-    ]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
     create: AsyncDataObjectCreate[_KnownName] | _Writes
-    """Create an object and return its uuid. Without `uuid`, the server chooses a random one."""
+    """Create an object and return its uuid."""
     update: AsyncDataObjectUpdate[_KnownName] | _Writes
-    """Change some properties of an object. Other properties are kept, and so is the vector if none is given."""
+    """Change some properties of an object."""
     replace: AsyncDataObjectReplace[_KnownName] | _Writes
-    """Replace an object. Properties and vectors that are not given are removed."""
+    """Replace an object."""
     get_by_id: AsyncDataObjectGetById[_KnownName] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | _ObjectsOrPages
-    """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`."""
+    get: AsyncDataObjectGet[_KnownName] | _Objects
+    """Return the object with this uuid."""
     iterate: AsyncDataObjectIterate[_KnownName] | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport[_KnownName] | _Exports
@@ -2968,7 +2964,7 @@ class AsyncReadyDataObject(
     delete: AsyncDataObjectDelete[_KnownName]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: AsyncDataObjectExists[_KnownName]
-    """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    """Return True if the object exists on the server."""
 
 class AsyncQueryGet(Generic[_State]):
     @overload
@@ -2984,7 +2980,7 @@ class AsyncQueryGet(Generic[_State]):
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
         objects. By default, it selects the uuid and all properties except references and blobs."""
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> Never:
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
         """Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(
@@ -3030,7 +3026,7 @@ class AsyncQueryAggregate(Generic[_State]):
     ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
-    def __call__(self, class_name: str) -> Never:
+    def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
@@ -3041,8 +3037,8 @@ class AsyncQueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates]):
-    get: AsyncQueryGet[_State] | _Gets
+class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
+    get: AsyncQueryGet[_State] | _Gets | _Selections
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: AsyncQueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -3057,19 +3053,19 @@ class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
     async def create(
         self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """Add a property to a class."""
     @overload
     async def create(
         self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """For a computed argument."""
     @overload
     async def create(
         self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author"."""
+        """For a computed argument."""
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     property: AsyncCheckedProperty[_KnownName]
@@ -3094,10 +3090,10 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         and the error names the cross-reference. To add it, create the other class and repeat the call."""
     @overload
     async def create_class(self, schema_class: ComputedDict[Computed]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
+        """Create one class."""
     @overload
     async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are."""
+        """Create one class."""
     @overload
     async def delete_class(self, class_name: _KnownName | type[Model]) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -3107,7 +3103,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def delete_class(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist."""
+        """For a computed argument."""
     @overload
     async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -3115,19 +3111,19 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def update_config(
         self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
     ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """Change settings of a class."""
     @overload
     async def update_config(
         self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """For a computed argument."""
     @overload
     async def update_config(
         self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+        """For a computed argument."""
     @overload
     async def get(self, class_name: None = None) -> responses.Schema:
         """Return the definition of a class, or the whole schema.
@@ -3140,7 +3136,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def get(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
+        """For a computed argument."""
     @overload
     async def get_class_shards(
         self, class_name: _KnownName | type[Model],
@@ -3150,7 +3146,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def get_class_shards(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
+        """For a computed argument."""
     @overload
     async def update_class_shard(
         self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
@@ -3164,13 +3160,13 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
+        """For a computed argument."""
     @overload
     async def update_class_shard(
         self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY"."""
+        """For a computed argument."""
     @overload
     async def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
@@ -3179,7 +3175,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
+        """For a computed argument."""
     @overload
     async def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
         """Delete tenants with all their objects. Unknown tenants are ignored.
@@ -3190,7 +3186,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored."""
+        """For a computed argument."""
     @overload
     async def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -3198,7 +3194,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def get_class_tenants(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[Tenant]:
-        """Return the tenants of a class."""
+        """For a computed argument."""
     @overload
     async def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
@@ -3207,7 +3203,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
+        """For a computed argument."""
     @overload
     async def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -3216,7 +3212,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
+        """For a computed argument."""
     @overload
     async def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
@@ -3225,7 +3221,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
         self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> None:
-        """Set the activity status of tenants."""
+        """For a computed argument."""
 
 class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
     def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...
@@ -3252,11 +3248,11 @@ class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing."""
+        """Return a copy with other settings that shares connections and credentials."""
