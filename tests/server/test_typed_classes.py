@@ -495,3 +495,29 @@ def test_a_server_with_that_setting_filters_by_a_nested_property(server, library
             found = client.query.get(Article, [Article.details.isbn]).with_where(Article.details.isbn.has_words("978"))
 
             assert [article.details.isbn for article in found.do()] == ["978 1"]
+
+
+def test_the_group_of_the_hits_without_a_value_has_the_value_none(client, library):
+    Article, noon = library.Article, datetime.datetime(2024, 1, 1, 12, tzinfo=UTC)
+    author = client.data_object.create(library.Author(name="Ada"))
+    values = {"title": "Tides", "word_count": 0, "score": 0.0, "published": False, "published_at": noon}
+    values |= {"doi": uuid.UUID(int=1)}
+    client.data_object.create(Article(**values, pages=[0], has_authors=[author]), vector={"body_vector": [1, 0]})
+    client.data_object.create(Article(body="Nothing else"), vector={"body_vector": [1, 1]})
+    search = client.query.get(Article, [Article.additional.group(Article.body)])
+    search.with_near_vector([1, 0], target="body_vector")
+
+    for name, value in (values | {"pages": 0, "has_authors": f"weaviate://localhost/Author/{author}"}).items():
+        by = getattr(Article, name)
+        rows = search.copy().with_group_by([by], 5, 5).do()
+        assert repr([row.additional.group[by] for row in rows]) == repr([value, None])
+
+
+def test_the_group_of_an_empty_text_in_an_aggregate_has_that_text(client, library):
+    Article = library.Article
+    client.data_object.create(Article(title=""))
+    client.data_object.create(Article(body="No title"))
+
+    groups = client.query.aggregate(Article).with_group_by_filter([Article.title]).with_meta_count().do()
+
+    assert [(group[Article.title], group.count) for group in groups] == [("", 1)]

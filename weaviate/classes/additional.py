@@ -332,15 +332,16 @@ class Group(Generic[M]):
         self._model = model
 
     @overload
-    def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T: ...
+    def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T | None: ...
     @overload
-    def __getitem__(self, property_: ReferenceExpression[M, Any]) -> str: ...
+    def __getitem__(self, property_: ReferenceExpression[M, Any]) -> str | None: ...
     def __getitem__(self, property_: Selectable[M]) -> Any:
         """Return the value that this group was grouped by, in the property's type: `group[Article.word_count]`.
 
-        For a cross-reference, return the beacon of the referenced object.
+        For a cross-reference, return the beacon of the referenced object. Return None for the group of the hits that
+        have no value. The server also puts an empty text into that group.
         """
-        return group_value(property_, self._data.get("groupedBy"))
+        return group_value(property_, self._data.get("groupedBy"), empty=None)
 
     @property
     def value(self) -> str:

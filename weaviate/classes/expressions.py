@@ -419,15 +419,19 @@ class PhoneExpression(Value[R, PhoneNumber]):
         return field(self._name, *map(field, (*parts, "valid")))
 
 
-def group_value(property_: Selectable[Any], group: JsonObject | None) -> Any:
+def group_value(property_: Selectable[Any], group: JsonObject | None, *, empty: str | None = "") -> Any:
     """Convert the value that a group was grouped by from the server's string to the property's Python type.
 
     `group` is the `groupedBy` dict of a result. Raises `KeyError` if the results are not grouped by this property.
+    `empty` is the result for the group "". In a search, that group has the objects without a value. An aggregate leaves
+    those objects out, so there it is an empty text.
     """
     name = own_name(property_, "a group")
     if group is None or (group.get("path") or [name]) != [name]:
         raise KeyError(f"the results are not grouped by {name}")
     value = group["value"]
+    if not value:
+        return empty
     if property_._filter_key == "valueBoolean":
         return value == "true"
     if property_._filter_key == "valueInt":

@@ -69,6 +69,8 @@ def additional_values(client: Client, ticket: Ticket) -> None:
     assert_type(ticket.additional.score, float | None)
     groups = client.query.get(Ticket, [Ticket.additional.group(Ticket.body)]).do()
     [hit.body for row in groups if row.additional.group for hit in row.additional.group.hits]
+    if group := groups[0].additional.group:
+        assert_type(group[Ticket.body], str | None)
 
 
 def results_keep_their_class(client: TypedClient) -> None:
