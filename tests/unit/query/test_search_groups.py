@@ -161,3 +161,71 @@ def test_the_value_of_a_group_by_a_reference_is_its_beacon(library):
     beacons = [f"weaviate://localhost/Author/{row.has_authors[0].uuid}" for row in rows]
     assert [row.additional.group[Article.has_authors] for row in rows] == beacons
     assert [row[Article.has_authors] for row in counts.do()] == beacons
+
+
+@pytest.fixture(params=["auto", "graphql"])
+def paying(request):
+    """A client whose models record their calls in `calls`, with one chunk."""
+    calls = []
+
+    def embed(texts):
+        calls.append(texts)
+        return [[1.0, 0.0] for _ in texts]
+
+    def generate(prompt):
+        calls.append(prompt)
+        return "short"
+
+    def rerank(query, texts):
+        calls.append(query)
+        return [1.0 for _ in texts]
+
+    config = weaviate.Config(query_api=request.param)
+    with weaviate.Client(
+        ":memory:", vectorizer=embed, generator=generate, reranker=rerank, additional_config=config
+    ) as client:
+        properties = [prop("text", "text"), prop("page", "int"), prop("place", "geoCoordinates"), prop("next", "Chunk")]
+        client.schema.create_class({"class": "Chunk", "vectorizer": "text2vec-openai", "properties": properties})
+        client.data_object.create({"text": "tides", "page": 1}, "Chunk", uid(0))
+        calls.clear()
+        yield client, calls
+
+
+@pytest.mark.parametrize(
+    "ask",
+    [
+        lambda client: grouped(client, "next").with_generate("Shorten {text}"),
+        lambda client: grouped(client, "page").with_generate(grouped_task="Sum up"),
+        lambda client: grouped(client, "page").with_rerank("text", "tides"),
+        lambda client: grouped(client, "text").with_group_by(["text", "page"], 2, 2).with_generate("Shorten {text}"),
+        lambda client: client.query.get("Chunk", ["text"]).with_hybrid("tides").with_group_by(["place"], 2, 2),
+    ],
+    ids=["generate", "grouped task", "rerank", "two properties", "embed"],
+)
+def test_a_search_that_can_have_no_groups_calls_no_model(paying, ask):
+    client, calls = paying
+
+    with pytest.warns(UserWarning, match="Store its value in a text or uuid property"):
+        assert counts(ask(client)) == []
+
+    assert calls == []
+
+
+def test_groups_by_a_misspelled_property_fail_and_call_no_model(paying):
+    client, calls = paying
+
+    answer = grouped(client, "txt").with_generate("Shorten {text}").do()
+
+    assert "txt" in answer["errors"][0]["message"]
+    assert calls == []
+
+
+def test_groups_by_a_text_call_the_model_although_it_was_a_number_a_moment_ago(paying):
+    client, calls = paying
+    assert counts(grouped(client, "page")) == [1]
+    client.rest.schema.objects_delete("Chunk")
+    client.rest.schema.objects_create(body={"class": "Chunk", "vectorizer": "none"})
+    client.rest.objects.create(body={"class": "Chunk", "properties": {"text": "tides", "page": "iv"}})
+
+    assert counts(grouped(client, "page").with_generate("Shorten {text}")) == [1]
+    assert calls == ["Shorten tides"]

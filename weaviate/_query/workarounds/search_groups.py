@@ -69,7 +69,8 @@ class KeywordGroups(Workaround):
 
     Symptom: the server forms no groups, or fails if the hits select the cross-reference that they are grouped by.
     Remedy: search without groups for only the uuids and that property, group the results in the client, and read the
-    hits by their uuids. A query that generates or reranks only gets a warning, because it would pay for every result.
+    hits by their uuids. A query that generates or reranks would pay for every result, so it only gets a warning, and is
+    not sent.
     Over GraphQL, the server's own groups depend on what the query selects outside the hits. So the client selects the
     grouping property there (`server_faults.HYBRID_GROUPS`), and the fields of the hits (`server_faults.GROUP_HITS`).
     Cost: one lookup of the class definition, one of the permission to follow a cross-reference, and usually a second
@@ -84,14 +85,20 @@ class KeywordGroups(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         path = listed(section(request.arguments, "groupBy").get("path"))
-        return len(path) == 1 and bool(request.searches) and set(request.searches) <= set(SCORED_SEARCHES)
+        return bool(path and request.searches) and set(request.searches) <= set(SCORED_SEARCHES)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        (name,) = listed(request.arguments["groupBy"]["path"])
+        name = ", ".join(listed(request.arguments["groupBy"]["path"]))  # several properties give no groups either
         apis = self.server.connection.apis
         # Looking first saves a search, and its embedding. A mock may not expect a lookup before a query that works.
         if apis.is_local_mode or not apis.may_be_mock:
             definition = yield from self.server.definition_if_known(name)
+            # A stale definition must not keep a query from being sent.
+            definition = yield from self.server.definition_if_known(
+                fresh=_pays_for_no_groups(request, definition, name)
+            )
+            if _pays_for_no_groups(request, definition, name):
+                return (yield from self._no_groups(request, definition, name))
             property_ = properties_by_name(definition).get(name)
             if property_ and _can_group(request, property_):
                 return (yield from self._group_in_client(request, property_))
@@ -114,6 +121,15 @@ class KeywordGroups(Workaround):
             return (yield from self._group_in_client(request, property_))
         server_faults.KEYWORD_GROUPS.warn(name)
         return rows
+
+    def _no_groups(self, request: ClassRequest, definition: JsonObject, name: str) -> WorkaroundFlow:
+        """Warn and return no groups. A free request is sent, so that a wrong name, tenant or key still fails."""
+        unknown = "" if name in properties_by_name(definition) else name
+        free = with_selections(request.given, parse_selection(f"{unknown} _additional {{ id }}"))
+        scope = {key: value for key, value in request.arguments.items() if key == "tenant"}
+        yield from rows_of(replace(request, given=free, arguments=scope | {"limit": 1}))
+        server_faults.KEYWORD_GROUPS.warn(name)
+        return []
 
     def _may_have_results(self, request: ClassRequest) -> StageFlow[bool]:
         """Return False if the search finds nothing without groups either, so that having no groups is right.
@@ -173,6 +189,13 @@ def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
     """Return True if the server can't form the groups of a request, but the client can."""
     has_plain_values = is_reference(property_) or property_["dataType"][0].removesuffix("[]") in _SCALARS
     return has_plain_values and not calls_models(request.given)
+
+
+def _pays_for_no_groups(request: ClassRequest, definition: JsonObject, name: str) -> bool:
+    """Return True if a request calls a model, although neither the server nor the client can form its groups."""
+    property_ = properties_by_name(definition).get(name)
+    has_groups = property_ is not None and (is_grouped_by_server(property_) or _can_group(request, property_))
+    return bool(definition) and not has_groups and (request.embeds or calls_models(request.given))
 
 
 def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
