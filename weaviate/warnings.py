@@ -129,6 +129,11 @@ class Warnings:
         "The search has results but no groups, because their cross-reference '{}' is empty or leads to deleted "
         "objects. Add the cross-references, or group by another property.",
     )
+    weights_unused = _Warning(
+        UserWarning,
+        "The weights in {}.targets have no effect, because the combination method {} does not use weights. Set "
+        '"combinationMethod" to "manualWeights" or "relativeScore", or leave the weights out.',
+    )
     depth_cut_off = _Warning(
         UserWarning,
         "This hybrid search has the depth {:,}, but the server returned only {:,} results, which is the limit of its "

@@ -212,6 +212,11 @@ BOOST_THRESHOLD = Fault(
     " objects take the places of near ones. Leave the threshold out, and filter the results by their distance.",
     first=((1, 38),),
 )
+MISSING_VECTOR = Fault(
+    "leaves out the objects that lack the vector '{}' when it combines target vectors by {}, and so does local mode."
+    " Give every object all target vectors, or use the combination method minimum.",
+    first=((1, 26),),
+)
 HYBRID_PAGE = Fault(
     f"ranks only the first {HYBRID_RESULTS} results of a hybrid search of {{}} in the same way for all pages. This page"
     " reaches beyond them, so it may be short, or repeat and skip objects. Give all pages the same depth, as in"

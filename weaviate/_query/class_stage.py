@@ -18,6 +18,7 @@ from weaviate._query.query_nodes import with_selections
 from weaviate._query.staged_query import INVALID_QUERY, log_workaround
 from weaviate.connect.flow import intercept
 from weaviate.gql.document import field_node, fields_of, key_of, query_document
+from weaviate.gql.searches import warn_of_unused_weights
 from weaviate.search.argument_types import check_arguments
 from weaviate.search.fields import entries
 from weaviate.types import is_list, is_object
@@ -77,7 +78,9 @@ class ForEachClass:
         try:
             for root, node in query.classes():
                 if text is not None:  # builders have warned already
-                    _warn_of_far_dates(entries(node.arguments or (), {}))
+                    for name, value in entries(node.arguments or (), {}).items():
+                        _warn_of_far_dates(value)
+                        warn_of_unused_weights(name, value)
                 enabled = self._enabled_workarounds(root.name.value, connection)
                 if _has_trigger(root.name.value, node, enabled.triggers):
                     parts.append(_ClassPart(query, _request_of(query, root, node), enabled.workarounds, key_of(root)))
@@ -110,13 +113,13 @@ class ForEachClass:
         """Return False if the query text shows that this stage has nothing to do, so it need not be parsed.
 
         Return True if the text has a word that makes a workaround relevant, such as "sort", or seems to have a date
-        that overflows the server's index.
+        that overflows the server's index, or weights.
         """
         kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
         has_trigger = any(
             word in text for kind in kinds for word in self._enabled_workarounds(kind, connection).triggers
         )
-        return has_trigger or may_have_far_date(text)
+        return has_trigger or may_have_far_date(text) or "weights" in text
 
 
 def _request_of(query: StagedQuery, root: FieldNode, node: FieldNode) -> ClassRequest:

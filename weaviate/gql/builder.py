@@ -321,11 +321,17 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         present = searches.SEARCHES & self._arguments.keys()
         if present:
             raise QueryAttributeError(f"the query already has {', '.join(present)}: it can't have {name} too")
+        if "targets" in content:
+            searches.warn_of_unused_weights(name, content)
         return self._set(name, content)
 
     def _set_scored(self, name: str, content: Any) -> Self:
         """Set the search "bm25" or "hybrid". Its content may have a `depth`, which the generated types lack."""
-        if not is_mapping(content) or "depth" not in content:
+        if not is_mapping(content):
+            return self._set(name, content)
+        if "targets" in content:
+            searches.warn_of_unused_weights(name, content)
+        if "depth" not in content:
             return self._set(name, content)
         search = {key: value for key, value in content.items() if key != "depth"}
         if content["depth"] is None:

@@ -45,6 +45,7 @@ from weaviate.gql.argument_checker import (
 from weaviate.gql.document import argument_node, checked_name, field_node, list_node, object_node, print_node
 from weaviate.gql.where import where_node
 from weaviate.types import AnyDict, is_list_or_tuple, is_mapping
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from graphql.language import ArgumentNode, FieldNode, ValueNode
@@ -123,6 +124,18 @@ def near_content(content: Any, search: str) -> dict[str, Any]:
     if copy.get("certainty") is not None and copy.get("distance") is not None:
         raise QueryValueError(f"{search} has both certainty and distance: give one of them")
     return copy
+
+
+_WITHOUT_WEIGHTS = ("average", "minimum", "sum")
+
+
+def warn_of_unused_weights(search: str, content: Any) -> None:
+    """Warn if the `targets` of a search, such as "hybrid", have weights that the server ignores."""
+    targets = content.get("targets") if is_mapping(content) else None
+    if is_mapping(targets) and targets.get("weights"):
+        method = targets.get("combinationMethod") or "minimum"
+        if (name := getattr(method, "value", method)) in _WITHOUT_WEIGHTS:
+            Warnings.weights_unused(search, name)
 
 
 def near_vector_content(content: Any) -> dict[str, Any]:

@@ -163,7 +163,7 @@ class Server(ServerState):
             delete_expired(self.store, self.settings.expiry_interval)
             yield
         for fault in dict.fromkeys(faults):
-            warn_caller(f"Local mode gives the right result, but Weaviate 1.39 {fault}", ProductionWarning)
+            warn_caller(f"In production, Weaviate 1.39 {fault}", ProductionWarning)
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cache
 from math import inf
 from typing import TYPE_CHECKING, Any
@@ -134,6 +134,8 @@ class VectorSearch:
     method: str = "minimum"
     weights: Sequence[float] = ()
     within: float | None = None
+    lacking: set[str] = field(default_factory=set[str])
+    """The target vectors for whose lack `run` has left an object out."""
 
     def run(
         self, partition: Partition, allowed: AbstractSet[int] | None, limit: int | None = None
@@ -159,10 +161,11 @@ class VectorSearch:
 
     def faults(self, count: int, allowed: AbstractSet[int] | None) -> list[str]:
         """Return the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
+        left_out = [server_faults.MISSING_VECTOR.about(name, self.method) for name in sorted(self.lacking)]
         if allowed is not None and len(allowed) < server_faults.HFRESH_EXACT_MATCHES:
-            return []
+            return left_out
         limits = [rescore_limit(self.collection.vector_indexes[name]) for name in self.names]
-        return [
+        return left_out + [
             server_faults.RESCORE_LIMIT.about(self.collection.name, each) for each in limits if each and count > each
         ]
 
@@ -194,6 +197,7 @@ class VectorSearch:
             return {document: min(each[document] for each in found if document in each) for document in every}
         met = {document for each in lists for document, _ in each[:limit]}
         common = met.intersection(*found)
+        self.lacking.update(name for name, each in zip(self.names, found, strict=True) if not met <= each.keys())
         found = [{document: each[document] for document in common} for each in found]
         if self.method == "relativeScore":
             found = list(map(normalized, found))
