@@ -7,13 +7,14 @@ Run it as often as you like: an unchanged row is neither written nor embedded. N
 """
 
 import asyncio
-import csv
 import hashlib
 import json
 import sys
 from pathlib import Path
 from typing import NamedTuple
+from uuid import uuid4
 
+import weaviate
 from weaviate.exceptions import BatchError, TenantNotFoundError
 from weaviate.util import generate_uuid5
 
@@ -21,8 +22,6 @@ from .notes import AsyncTenantClient, Note
 from .service import new_client
 
 COLUMNS = ("source", "title", "body", "tags")
-
-csv.field_size_limit(100_000_000)  # by default, Python rejects a text of more than 131,072 characters
 
 
 class Changes(NamedTuple):
@@ -33,21 +32,34 @@ class Changes(NamedTuple):
     deleted: int
 
 
+def read_rows(path: Path) -> list[dict[str, str]]:
+    """Return the rows of a file. An import into memory finds its separator and header, as any import does."""
+    properties = [{"name": column, "dataType": ["text"], "indexSearchable": False} for column in COLUMNS]
+    with weaviate.Client(":memory:") as memory:
+        memory.schema.create_class({"class": "Row", "vectorizer": "none", "properties": properties})
+        result = memory.batch.import_objects(
+            path,
+            "Row",
+            columns=["source"],  # ignore columns that neither this nor `rename` lists
+            rename={"title": "title", "body": "body", "tags": "tags"},  # raise ValueError if the header lacks one
+            uuid=lambda _: uuid4(),  # keep rows with the same source apart
+            vector={},
+        )
+        if result.failed:
+            raise ValueError(f"line {result.failed[0].line} of {path} is damaged: {result.failed[0].reason}")
+        return [row["properties"] for row in memory.data_object.iterate("Row")]
+
+
 def read_notes(path: Path) -> dict[str, Note]:
     """Return the notes of a file by their source. Raises ValueError for a file that looks damaged."""
     notes: dict[str, Note] = {}
-    with path.open(encoding="utf-8-sig", newline="") as file:
-        for number, row in enumerate(csv.DictReader(file, strict=True), 1):
-            if None in row:  # the key of the cells that have no column
-                raise ValueError(f"row {number} of {path} has more cells than the header. Put quotes around commas")
-            if any(row.get(column) is None for column in COLUMNS):
-                raise ValueError(f"row {number} of {path} must have the columns {', '.join(COLUMNS)}")
-            source, title, body, tags = (row[column] for column in COLUMNS)
-            if not source.strip() or source in notes:
-                raise ValueError(f"row {number} of {path} needs a source of its own, not {source!r}")
-            digest = hashlib.sha256(json.dumps([title, body, tags]).encode()).hexdigest()
-            tag_list = [tag for tag in tags.split(";") if tag]
-            notes[source] = Note(source=source, title=title, body=body, tags=tag_list, digest=digest)
+    for row in read_rows(path):
+        source, title, body, tags = (row.get(column, "") for column in COLUMNS)
+        if not source.strip() or source in notes:
+            raise ValueError(f"the row {title!r} of {path} needs a source of its own, not {source!r}")
+        digest = hashlib.sha256(json.dumps([title, body, tags]).encode()).hexdigest()
+        tag_list = [tag.strip() for tag in tags.split(";") if tag.strip()]
+        notes[source] = Note(source=source, title=title, body=body, tags=tag_list, digest=digest)
     if not notes:
         raise ValueError(f"{path} has no rows. A sync with it would delete all notes of the customer")
     return notes

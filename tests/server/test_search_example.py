@@ -5,6 +5,7 @@ The same tests run on local mode and on the newest server. Only the vectorizer i
 
 import asyncio
 import csv
+import hashlib
 import json
 from collections import Counter
 from contextlib import ExitStack
@@ -179,7 +180,7 @@ def test_a_sync_rejects_a_row_whose_cells_are_shifted_by_a_comma(tmp_path):
     path = tmp_path / "notes.csv"
     path.write_text("source,title,body,tags\na.pdf,Hello, world,The text,open\n")
 
-    with pytest.raises(ValueError, match="more cells than the header"):
+    with pytest.raises(ValueError, match="line 2 .* 5 cells in a file with 4 columns"), pytest.warns(UserWarning):
         sync.read_notes(path)
 
 
@@ -190,3 +191,40 @@ def test_a_sync_takes_long_texts_and_sources_that_look_like_uuids(run_sync, clie
 
     assert [run_sync("cleo", each) for each in (rows, edited, edited)] == [(3, 0, 0), (0, 3, 0), (0, 0, 0)]
     assert len(notes_of(client, "cleo")) == 3
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        b'source;title;body;tags\r\nk.pdf;Kites;Wind, and string;"sky;toys"\r\n',
+        b"source\ttitle\tbody\ttags\nk.pdf\tKites\tWind, and string\tsky;toys\n",
+        b'\xef\xbb\xbfSource, TITLE ,Body,Tags \nk.pdf,Kites,"Wind, and string",sky;toys\n',
+        b'Our notes\n\nsource,title,body,tags\nk.pdf,Kites,"Wind, and string",sky;toys\n,,,\n',
+        'id,tags,body,title,source,Größe,vector\n7,sky;toys,"Wind, and string",Kites,k.pdf,4,[1]\n'.encode(),
+        "source\ttitle\tbody\ttags\r\nk.pdf\tKites\tWind, and string\tsky;toys\r\n".encode("utf-16"),
+    ],
+    ids=["semicolons", "tabs", "capitals and spaces", "a title", "more columns", "UTF-16"],
+)
+def test_a_sync_reads_a_file_as_people_save_it(tmp_path, content):
+    (tmp_path / "notes.csv").write_bytes(content)
+
+    (note,) = sync.read_notes(tmp_path / "notes.csv").values()
+
+    assert (note.source, note.title, note.body, note.tags) == ("k.pdf", "Kites", "Wind, and string", ["sky", "toys"])
+    assert note.digest == hashlib.sha256(b'["Kites", "Wind, and string", "sky;toys"]').hexdigest()
+
+
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [
+        ("source,title,body\nk.pdf,Kites,Wind\n", "no column 'tags', it has source, title, body"),
+        ("Quelle,Titel,Text,Themen\nk.pdf,Kites,Wind,sky\n", "no column 'source'. It has Quelle, Titel"),
+        ("k.pdf,Kites,Wind,sky\nb.pdf,Bread,Flour,food\n", "no column 'source'"),
+        ("", "no column 'source'. It has none"),
+    ],
+)
+def test_a_sync_names_the_column_that_a_file_lacks(tmp_path, content, problem):
+    (tmp_path / "notes.csv").write_text(content)
+
+    with pytest.raises(ValueError, match=problem):
+        sync.read_notes(tmp_path / "notes.csv")

@@ -327,6 +327,7 @@ def test_large_numbers_as_servers_write_them(stored, name):
         (b"PK\x03\x04", {}, "is a ZIP archive: unpack it"),
         ("First Name,firstName\na,b\n", {}, "'First Name' and 'firstName' are both the property firstName"),
         ("title\nWaves\n", {"rename": {"name": "title"}}, "has no column 'name', it has title"),
+        ("a,b\nc,d\n", {"columns": ["title"], "rename": {"b": "price"}}, "has no column 'title'. It has a, b"),
         ("title\nWaves\n", {"uuid": "isbn"}, "has no column 'isbn', it has title"),
     ],
 )

@@ -162,7 +162,7 @@ def find_sheet_header(
         if header and has_columns(header, columns):
             return header
         if header:
-            check_chosen_columns(header, columns)
+            check_chosen_columns(header, columns, renamed)
         return Header(skip_lines or 0, list(columns))
     rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
     return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])

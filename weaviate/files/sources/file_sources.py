@@ -211,7 +211,7 @@ def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collecti
         if layout and has_columns(layout.header, columns):
             return layout
         if layout:
-            check_chosen_columns(layout.header, columns)
+            check_chosen_columns(layout.header, columns, options.get("rename") or {})
     with file.open(in_advance=True) as text:
         return find_layout(text, options, properties)
 

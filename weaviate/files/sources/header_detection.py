@@ -69,11 +69,12 @@ def has_columns(header: Header, columns: Sequence[str]) -> bool:
     return len(header.names) > 1 and names.issuperset(map(name_key, columns))
 
 
-def check_chosen_columns(header: Header, columns: Sequence[str]) -> None:
+def check_chosen_columns(header: Header, columns: Sequence[str], renamed: Collection[str]) -> None:
     """Raise `FileError` if `columns` is meant to select from this header, but has a name that the header lacks.
 
     That is the case if the header has some of the names or a similar one, and `columns` can't name all columns of the
-    file, because their numbers differ.
+    file, because their numbers differ. It is also the case if `renamed` has a name that `columns` lacks, which only a
+    header can have.
     """
     names = set(map(name_key, header.names))
     unknown = [name for name in columns if name_key(name) not in names]
@@ -81,9 +82,10 @@ def check_chosen_columns(header: Header, columns: Sequence[str]) -> None:
     if not unknown or len(columns) in range(width, len(header.names) + 1):
         return
     hint = did_you_mean(unknown[0], header.names)
-    if len(unknown) < len(columns) or (hint and len(columns) < width):
+    needs_header = not set(map(name_key, renamed)) <= set(map(name_key, columns))
+    if len(unknown) < len(columns) or (hint and len(columns) < width) or needs_header:
         problem = f"columns: the file has no column {unknown[0]!r}{hint or '.'}"
-        raise FileError(f"{problem} It has {', '.join(header.names)}")
+        raise FileError(f"{problem} It has {', '.join(header.names) or 'none'}")
 
 
 def _used_width(cells: Sequence[str]) -> int:
