@@ -59,8 +59,8 @@ WRITTEN = '{path: ["p"], operator: Equal, valueText: "Equal"}'
         ("nearVector: {vector: $x}", np.array([0.5, 1]), "nearVector: {vector: [0.5, 1.0]}"),
         (
             "nearVector: {targets: $x}",
-            {"combinationMethod": "sum", "weights": {"order": 1}},
-            "nearVector: {targets: {combinationMethod: sum, weights: {order: 1}}}",
+            {"combinationMethod": "manualWeights", "weights": {"order": 1}},
+            "nearVector: {targets: {combinationMethod: manualWeights, weights: {order: 1}}}",
         ),
         ("limit: 1, where: $x", None, "limit: 1"),
         ('bm25: {query: "a", properties: $x}', None, 'bm25: {query: "a"}'),
