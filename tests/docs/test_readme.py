@@ -50,3 +50,10 @@ def test_the_test_of_a_rag_function_passes(weaviate_local):
     exec("\n".join(RAG), namespace := {})
 
     namespace["test_the_model_gets_the_best_note"](weaviate_local)
+
+
+def test_each_link_to_a_file_leads_to_one():
+    targets = re.findall(r"\]\((?!https?:)([^)#]+)", README.read_text("utf-8"))
+
+    assert "generated/weaviate_graphql/types.py" in targets
+    assert [target for target in targets if not (ROOT / target).exists()] == []
