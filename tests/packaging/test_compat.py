@@ -24,6 +24,8 @@ OTHERS = {
     CONSUMER: ("1.0", ["weaviate-client~=3.23.1"]),
     "attrs": ("99.0", []),
     "graphql-core": ("3.2.99", []),
+    "h11": ("99.0", []),
+    "httpcore2": ("2.99", []),
     "httptools": ("99.0", []),
     "httpx2": ("2.99", []),
     "orjson": ("99.0", []),
