@@ -16,7 +16,10 @@ from tests.packaging.test_completion import ROOT, started
 PICTURE = ROOT / "docs" / "images" / "editor.svg"
 HEAD = 'from library import Article, TypedClient\nclient = TypedClient(":memory:")\n'
 TYPO = ["hits = client.query.get(Article).do()", "print(hits[0].titel)"]
-UNFINISHED = "client.query.get(Article).with_where(Article."
+TYPED = "t"
+"""The letter after the dot. Without one, editors also offer what every class has, such as `mro`."""
+
+UNFINISHED = f"client.query.get(Article).with_where(Article.{TYPED}"
 
 WIDTH, MARGIN, CELL, ROW = 470, 16, 8.4, 21
 """Sizes in pixels. A cell is one character of the font."""
@@ -40,7 +43,8 @@ def answers(folder):
         [error] = ask(server, folder / "typo.py", "\n".join(TYPO), "diagnostic")
         position = {"line": HEAD.count("\n"), "character": len(UNFINISHED)}
         items = ask(server, folder / "unfinished.py", UNFINISHED + ")", "completion", position=position)
-    return error, sorted(item["label"] for item in items if not item["label"].startswith("_"))
+    names = [item["label"] for item in items if not item["label"].startswith("_")]
+    return error, sorted(names, key=lambda name: (not name.startswith(TYPED), name))  # as editors rank them
 
 
 def text(words, column, row, color="#e6edf3"):
@@ -71,7 +75,7 @@ def draw(folder):
         f'<path d="{wave}" fill="none" stroke="#ff7b72"/>',
         *popup(message, 4, 2.5, "#ffa198"),
         text(UNFINISHED + "|", 0, row),
-        *popup(names, len(UNFINISHED) - 8, row + 1.4, "#79c0ff"),
+        *popup(names, len(UNFINISHED) - 9, row + 1.4, "#79c0ff"),
         "</svg>\n",
     ]
     return "\n".join(shapes)
