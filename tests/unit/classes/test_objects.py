@@ -3,6 +3,7 @@
 import copy
 import datetime
 import pickle
+import re
 import uuid
 
 import httpx
@@ -399,6 +400,18 @@ def test_class_name_must_fit_the_object(client):
     assert client.data_object.exists(OTHER, "Category")
     with pytest.raises(ValueError, match="the object is of class Category, not Author"):
         client.data_object.create(Category(name="x"), "Author")
+
+
+def test_the_advice_for_an_object_of_another_class_works_in_an_import(client):
+    rows = [Category(name="x")]
+    with pytest.warns(UserWarning, match="the object is of class Category, not Author"):
+        [failed] = client.batch.import_objects(rows, "Author").failed
+    [advised] = re.findall(r"pass (\w+) as the class", failed.reason)
+
+    result = client.batch.import_objects(rows, advised)
+
+    assert (result.stored, result.failed) == (1, [])
+    assert [category.name for category in client.data_object.iterate(Category)] == ["x"]
 
 
 def test_a_batch_takes_objects(client):
