@@ -66,4 +66,5 @@ def difference_at(step: Step, exchange: Exchange) -> str | None:
     expected = [step["status"], step.get("answer")]
     with warnings.catch_warnings(action="ignore" if "differs" in step else "error", category=ProductionWarning):
         warnings.filterwarnings("ignore", ".* blank text")  # the server loses objects only when it compacts the index
+        warnings.filterwarnings("ignore", ".* and so does local mode")
         return difference(expected, list(ask(exchange, step)))

@@ -121,14 +121,14 @@ def main():
                 operation(real), operation(local)
             for kind, operation in round_.operations(200):
                 (expected, real_error), (found, local_error) = outcome(operation, real), outcome(operation, local)
-                differs, warned = difference(expected, found), re.search(rb"ProductionWarning: (.*)", log.read())
+                differs, warned = difference(expected, found), re.search(rb"Warning: .*? 1.39 (.*)", log.read())
                 verdict = ("different" if differs else "both refuse" if real_error else "equal") + ", warned" * bool(
                     warned
                 )
                 counts[verdict] += 1
                 kinds[kind] += 1
                 if bool(differs) != bool(warned):
-                    print(f"{verdict}: {kind} {differs or warned[1][53:110]} {real_error} {local_error}")
+                    print(f"{verdict}: {kind} {differs or warned[1][:57]} {real_error} {local_error}")
                     print(f"    {operation}", flush=True)
     print(dict(kinds), dict(counts), sep="\n")
     print(f"equal or warned: {1 - counts['different'] / counts.total():.2%} of {counts.total()}")
