@@ -83,6 +83,9 @@ class Warnings:
         "The time to live of {} can delete stored objects. {} If you did not mean that, correct objectTtlConfig: "
         "defaultTtl is in seconds.",
     )
+    required_missing = _Warning(
+        UserWarning, "{} Until then, reading the property raises an error, and a sort by it can leave objects out."
+    )
     alias_not_deleted = _Warning(
         UserWarning,
         "Nothing was deleted: {0} is an alias of the class {1}, which lacks the mark of schema.apply. Call "

@@ -221,7 +221,8 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
         metavar="CLASS.PROPERTY",
         action="append",
         default=[],
-        help="a property that is never None, or CLASS.* for all but cross-references; can be repeated",
+        help="a property that is never None, or CLASS.* for all but cross-references; can be repeated. The module "
+        "remembers the list until you give another, or `none`",
     )
     parser.add_argument("--check", action="store_true", help="change nothing; exit 1 and list what differs")
 
@@ -230,6 +231,7 @@ def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.aliased import under_aliases
     from weaviate_codegen.classes.diagram import diagram
     from weaviate_codegen.classes.ignored_keys import ignored_keys
+    from weaviate_codegen.classes.module import read_module
     from weaviate_codegen.classes.required import with_required
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
     from weaviate_codegen.classes.stub import check_module, upgrade_note, write_module
@@ -244,7 +246,8 @@ def _classes(args: Namespace) -> int:
     is_live = args.url is not None
     schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if is_live else read_schema_source(args.schema)
     aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if is_live else None
-    classes = with_required(read_schema(under_aliases(schema, aliases), chosen), args.required)
+    earlier = None if out is None else read_module(out)
+    classes = with_required(read_schema(under_aliases(schema, aliases), chosen), args.required, earlier)
     sys.stderr.writelines(f"{line}\n" for line in ignored_keys(schema))
     if args.introspection is not None:
         check_introspection(read_json(args.introspection), classes, args.introspection)

@@ -95,6 +95,8 @@ class _TableParser(argparse.ArgumentParser):
         values = cast("list[object]", value) if is_repeated and isinstance(value, list) else [value]
         if not all(isinstance(each, str) for each in values):
             self.error(f"{key} must be {'a list of strings' if is_repeated else 'a string'}")
+        if key == "required" and not values:  # without the option, the module would keep its earlier list
+            return ["--required=none"]
         return [f"--{key}={each}" for each in values]
 
     def error(self, message: str) -> NoReturn:

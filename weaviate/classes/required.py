@@ -28,6 +28,12 @@ def _checked_inside(property_: TypedProperty) -> Sequence[TypedProperty]:
     return getattr(getattr(property_, "kind", None), "_checked", ())
 
 
+def required_paths(checked: Sequence[TypedProperty]) -> list[str]:
+    """Return the required properties by the server's names, such as "title" and "details.isbn"."""
+    paths = [item.name for item in checked if item.is_required]
+    return paths + [f"{item.name}.{inner}" for item in checked for inner in required_paths(_checked_inside(item))]
+
+
 def check_values(checked: Sequence[TypedProperty], values: Mapping[str, Any], *, is_update: bool = False) -> None:
     """Raise `ValueError` if the values of a write, by the server's names, leave a required property without a value.
 

@@ -9,6 +9,7 @@ from weaviate._core.marks import marked_alias, split_version
 from weaviate.classes.class_definition import definition_of
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
+from weaviate.classes.required import required_paths
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Iterable, Mapping
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from weaviate.classes.property import TypedProperty
     from weaviate.classes.record import Model, Record
     from weaviate.client import Client
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
@@ -32,15 +34,26 @@ class Verifier:
     @overload
     def __call__(self, client: AsyncClient[Any]) -> Coroutine[Any, Any, list[str]]: ...
     def __call__(self, client: Any) -> Any:
-        """Return the differences between the server's schema and the module. With an `AsyncClient`, await it."""
-        return client.schema._run_flow(self._compare())
+        """Return the differences between the server's schema and the module. With an `AsyncClient`, await it.
 
-    def _compare(self) -> Flow[list[str]]:
+        A required property that stored objects lack is a difference too.
+        """
+        return client.schema._run_flow(self._compare(client._connection))
+
+    def _compare(self, connection: BaseConnection) -> Flow[list[str]]:
         from weaviate._server.catalog import read_schema, with_aliases
+        from weaviate.classes.missing_values import MissingValues
 
         schema = yield from read_schema()
         names = [model.__collection__ for model in self._models]
-        return differences((yield from with_aliases(schema, names)), self._models)
+        schema = yield from with_aliases(schema, names)
+        lines = differences(schema, self._models)
+        stored = {item.get("class"): item for item in schema["classes"]}
+        for name, model in zip(names, self._models, strict=True):
+            if name in stored:
+                paths = required_paths(list(properties_of(model).values()))
+                lines += yield from MissingValues(stored[name], paths).describe(connection, name)
+        return lines
 
 
 def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> list[str]:

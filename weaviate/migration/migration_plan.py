@@ -104,6 +104,8 @@ class ClassPlan:
     """The number of stored objects that a new or shorter time to live deletes at once. None if not all were counted."""
     expiry: str = field(default="", repr=False, compare=False)
     """The effect that describes a new or shorter time to live."""
+    missing_values: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    """The effects that name a required property which stored objects lack."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)

@@ -120,12 +120,14 @@ def _plan_and_apply(
 
 
 def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:
-    """Log the effects of a plan, and warn if stored objects expire at once, or may do so."""
+    """Log the effects of a plan, and warn if stored objects expire at once, may do so, or lack a required value."""
     for each in plan.classes:
         for text in each.effects:
             PLAN_LOG.warning("%s: %s", each.name, printable(text))
         if each.expiring_objects != 0 and options.switch:  # without the switch, the class keeps its settings
             Warnings.objects_expire(each.name, each.expiry)
+        for text in each.missing_values:
+            Warnings.required_missing(text)
 
 
 class _Execution:

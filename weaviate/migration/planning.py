@@ -21,6 +21,7 @@ from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
 from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory, resolve_all
 from weaviate._server.definition_checks import DefinitionChecks
+from weaviate.classes.missing_values import MissingValues
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.migration.changes_in_place import can_change_in_place
 from weaviate.migration.checkpoints import (
@@ -52,6 +53,9 @@ if TYPE_CHECKING:
     from weaviate.migration.copy_effects import Nodes
     from weaviate.migration.migration_plan import ApplyOptions
     from weaviate.types import JsonObject
+
+_MOST_COUNTED = 100_000
+"""The most objects among which a plan counts missing values. Programs apply their schema at each start."""
 
 
 def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
@@ -153,6 +157,7 @@ class _Planner:
             plan = yield from self._plan_class(wanted, checkpoint)
             plan = yield from _after_interruption(plan, checkpoint, inventory)
             plan = yield from with_expiry(self._connection, plan, wanted, inventory)
+            plan = yield from self._with_missing_values(plan, wanted)
         order = plan.order
         stored = order and inventory.classes.get(order.copy if plan.is_switched else order.source)
         if not stored or (checkpoint is not None and checkpoint.phase == "clean up"):
@@ -164,6 +169,15 @@ class _Planner:
         if (yield from schema_calls.may_have_several_nodes()):
             nodes = "several"
         return with_effects(plan, stored, tenants, self._options, nodes=nodes)
+
+    def _with_missing_values(self, plan: ClassPlan, wanted: WantedClass) -> Flow[ClassPlan]:
+        """Return the plan with an effect for each required property that stored objects lack."""
+        stored = self._inventory.classes.get(plan.stored_as)
+        if stored is None or plan.obstacles:
+            return plan
+        search = MissingValues(stored, wanted.required, wanted.renames, _MOST_COUNTED)
+        texts = tuple(f"{text}." for text in (yield from search.describe(self._connection, plan.name)))
+        return replace(plan, effects=(*plan.effects, *texts), missing_values=texts)
 
     def _plan_class(self, wanted: WantedClass, checkpoint: Checkpoint | None) -> Flow[ClassPlan]:
         inventory = self._inventory

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -17,6 +17,7 @@ from weaviate.types import is_list_or_tuple, is_mapping, is_object
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
+    from weaviate.classes.record import Model
     from weaviate.types import JsonObject
 
 
@@ -36,6 +37,8 @@ class WantedClass:
     """A description of the index that the server rejected changing in place. If set, the next plan uses a copy."""
     begun_vectors: Mapping[str, str] = field(default_factory=dict[str, str])
     """The `kept_vectors` of an interrupted run of the same request. Up to version 0.6.0, a run guessed these names."""
+    required: tuple[str, ...] = ()
+    """The paths of the properties that a module of typed classes requires."""
 
     @property
     def name(self) -> str:
@@ -187,10 +190,26 @@ def schema_source(wanted: object) -> object:
     if not isinstance(wanted, ModuleType):
         return str(wanted) if hasattr(wanted, "__fspath__") else wanted
     from weaviate.classes.class_definition import definition_of
-    from weaviate.classes.record import Model
 
-    kinds = [item for item in vars(wanted).values() if isinstance(item, type) and issubclass(item, Model)]
-    classes = [definition_of(model) for model in dict.fromkeys(kinds) if "__collection__" in vars(model)]
+    classes = [definition_of(model) for model in _models(wanted)]
     if not classes:
         raise ValueError(f"the module {wanted.__name__} has no typed classes: write it with weaviate-codegen classes")
     return {"classes": classes}
+
+
+def with_required(classes: Iterable[WantedClass], wanted: object) -> list[WantedClass]:
+    """Return the classes with their required properties, if `wanted` is a module of typed classes."""
+    if not isinstance(wanted, ModuleType):
+        return list(classes)
+    from weaviate.classes.record import properties_of
+    from weaviate.classes.required import required_paths
+
+    paths = {model.__collection__: required_paths(list(properties_of(model).values())) for model in _models(wanted)}
+    return [replace(item, required=tuple(paths.get(item.name, ()))) for item in classes]
+
+
+def _models(module: ModuleType) -> list[type[Model]]:
+    from weaviate.classes.record import Model
+
+    kinds = [item for item in vars(module).values() if isinstance(item, type) and issubclass(item, Model)]
+    return [model for model in dict.fromkeys(kinds) if "__collection__" in vars(model)]

@@ -258,7 +258,8 @@ class Schema:
 
         Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or for a
         risk that is not in `accept`. An error says which changes took effect, in its message or its notes. After any
-        error or interruption, repeat the call to resume. Warns before any change if stored objects expire at once.
+        error or interruption, repeat the call to resume. Warns before any change if stored objects expire at once,
+        or lack a property that a module of typed classes requires.
         """
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms, backup_path
         from weaviate.migration.plan_execution import apply_schema
@@ -360,7 +361,7 @@ class Schema:
     def _wanted(
         self, wanted: object, rename: Mapping[str, str] | None, drop: Iterable[str], alias: bool
     ) -> list[WantedClass]:
-        from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes
+        from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes, with_required
 
         definitions = listed_classes(json_object(schema_source(wanted), "wanted"))
         checks = DefinitionChecks(self._connection, warns=self._check_keys)
@@ -372,7 +373,7 @@ class Schema:
                 item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
             checks.warn(item, "Class", item["class"])
             checks.warn_of_long_ttl(item)
-        return wanted_classes(classes, rename, drop, alias=alias)
+        return with_required(wanted_classes(classes, rename, drop, alias=alias), wanted)
 
     def _create(self, classes: list[JsonObject]) -> None:
         properties = [item for definition in classes for item in definition["properties"]]

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import settings_text
 from weaviate_codegen.classes.query_types import WIDTH, nested_types, property_type, selection_methods, with_requirement
+from weaviate_codegen.classes.required import required_comment
 from weaviate_codegen.classes.schema import forward_name
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header
@@ -43,7 +44,7 @@ def module(classes: Sequence[Class], *, with_client: bool = False, api: str | No
 
     With `with_client`, the module also provides `TypedClient`. `api` is the generated package that this client uses.
     """
-    parts = [header("classes") + _INTRODUCTION + "\n" + _exports(classes)]
+    parts = [header("classes") + required_comment(classes) + _INTRODUCTION + "\n" + _exports(classes)]
     for item in classes:
         parts += class_sources(item)
     models = "".join(f"    {item.identifier},\n" for item in classes)

@@ -96,6 +96,11 @@ def differences(old: str, new: str) -> list[str]:
     return lines
 
 
+def declared_required(text: str) -> dict[str, set[str]]:
+    """Return the server's names of the required properties in a module, by the Python name of their class."""
+    return {name: item.required for name, item in _public_classes(text).items()} if "required=" in text else {}
+
+
 def _public_classes(text: str) -> dict[str, _Declared]:
     try:
         classes = [node for node in parse_module(text).body if isinstance(node, ast.ClassDef)]

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core.hints import did_you_mean
 from weaviate_codegen.classes.class_settings import stored_name
+from weaviate_codegen.classes.module_check import declared_required
 from weaviate_codegen.classes.schema import stored_class_name
 from weaviate_codegen.errors import CodegenError
 
@@ -15,23 +17,51 @@ if TYPE_CHECKING:
 
     from weaviate_codegen.classes.schema import Class, Property
 
+NONE = "none"
+"""The value of `--required` that makes all properties optional again."""
 
-def with_required(classes: Sequence[Class], options: Iterable[str]) -> list[Class]:
+
+def with_required(classes: Sequence[Class], options: Sequence[str], module: str | None = None) -> list[Class]:
     """Return the classes with `is_required` set on the properties that the `--required` options name.
 
     An option is `Article.title` or `Article.details.isbn`. A `*` as the last part means all properties at that level,
     except cross-references. A property can be given by its name on the server or in Python.
+    Without any option, the earlier ones hold, which the source code of the existing `module` shows.
     """
     owners = {item.name: item.properties for item in classes}
     owners |= {nested.place: nested.properties for item in classes for nested in item.nested}
+    if NONE in options and set(options) != {NONE}:
+        raise CodegenError(f"--required {NONE} can't be combined with the names of properties: give one or the other")
+    options = [option for option in options or _remembered(module or "", classes, owners) if option != NONE]
     places = {place for option in options for place in _places(option, owners)}
+    starred = {_owner(option, owners) for option in options if option.endswith(".*")}
     return [
         replace(
             item,
             properties=_marked(item.name, item.properties, places),
             nested=tuple(replace(it, properties=_marked(it.place, it.properties, places)) for it in item.nested),
+            all_required=tuple(sorted(starred & {item.name, *(it.place for it in item.nested)})),
         )
         for item in classes
+    ]
+
+
+def required_comment(classes: Iterable[Class]) -> str:
+    """Return the lines by which a module remembers each `*`, so that it covers later properties too."""
+    return "".join(f"# --required {owner}.*\n" for item in classes for owner in item.all_required)
+
+
+def _remembered(module: str, classes: Iterable[Class], owners: Mapping[str, Sequence[Property]]) -> list[str]:
+    """Return the options that a module was generated with, except those for what the schema no longer has."""
+    starred: list[str] = re.findall(r"(?m)^# --required (\S+)\.\*$", module)
+    places = {item.identifier: item.name for item in classes}
+    places |= {nested.identifier: nested.place for item in classes for nested in item.nested}
+    return [f"{owner}.*" for owner in starred if owner in owners] + [
+        f"{places[identifier]}.{item.name}"
+        for identifier, names in declared_required(module).items()
+        if identifier in places
+        for item in owners[places[identifier]]
+        if item.name in names and not _is_reference(item)
     ]
 
 
@@ -41,17 +71,7 @@ def _marked(owner: str, properties: Iterable[Property], places: Collection[str])
 
 def _places(option: str, owners: Mapping[str, Sequence[Property]]) -> list[str]:
     """Return the properties that an option names, as "Class.property" with the names of the schema."""
-    if "." not in option or not all(option.split(".")):
-        raise CodegenError(f"--required {option}: expected Class.property or Class.*, such as Article.title")
-    class_name, *steps, last = option.split(".")
-    owner = stored_class_name(class_name)
-    if owner not in owners:
-        hint = did_you_mean(owner, [name for name in owners if "." not in name])
-        raise CodegenError(f"--required {option}: the schema has no class {owner}{hint}")
-    for step in steps:
-        owner += f".{_find(step, owner, owners[owner], option).name}"
-        if owner not in owners:
-            raise CodegenError(f"--required {option}: {owner} is not a nested object, so it has no properties")
+    owner, last = _owner(option, owners), option.rpartition(".")[2]
     if last == "*":
         return [f"{owner}.{item.name}" for item in owners[owner] if not _is_reference(item)]
     found = _find(last, owner, owners[owner], option)
@@ -61,6 +81,22 @@ def _places(option: str, owners: Mapping[str, Sequence[Property]]) -> list[str]:
             "once its targets are deleted. Leave it out"
         )
     return [f"{owner}.{found.name}"]
+
+
+def _owner(option: str, owners: Mapping[str, Sequence[Property]]) -> str:
+    """Return the class or nested object whose properties an option names, with the names of the schema."""
+    if "." not in option or not all(option.split(".")):
+        raise CodegenError(f"--required {option}: expected Class.property or Class.*, such as Article.title")
+    class_name, *steps, _ = option.split(".")
+    owner = stored_class_name(class_name)
+    if owner not in owners:
+        hint = did_you_mean(owner, [name for name in owners if "." not in name])
+        raise CodegenError(f"--required {option}: the schema has no class {owner}{hint}")
+    for step in steps:
+        owner += f".{_find(step, owner, owners[owner], option).name}"
+        if owner not in owners:
+            raise CodegenError(f"--required {option}: {owner} is not a nested object, so it has no properties")
+    return owner
 
 
 def _find(name: str, owner: str, properties: Sequence[Property], option: str) -> Property:

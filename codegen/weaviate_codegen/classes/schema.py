@@ -89,6 +89,8 @@ class Class:
     multi_tenant: bool
     settings: Mapping[str, Any]
     is_strict: bool = False
+    all_required: tuple[str, ...] = ()
+    """The class or its nested objects for which `--required` has a `*`, such as "Article.details"."""
 
     @property
     def parts(self) -> list[Class | Nested]:

@@ -30,6 +30,15 @@ def load():
     return module
 
 
+def is_required(place):
+    owner, name = place.split(".")
+    try:
+        getattr(load(), owner)(**{name: None})
+    except ValueError:
+        return True
+    return False
+
+
 @pytest.mark.parametrize("name", ["Article.wordCount", "Article.word_count", "article.wordCount", "Article.*"])
 @pytest.mark.parametrize("options", [[], ["--strict"]], ids=["plain", "strict"])
 def test_a_property_is_named_as_on_the_server_or_in_python(generate, name, options):
@@ -92,6 +101,67 @@ def test_check_reports_a_stub_with_other_required_properties(generate, capsys):
 
     assert generate("Article.title", options=["--check"]) == 1
     assert capsys.readouterr().out == "differs  made.pyi\n"
+
+
+@pytest.mark.parametrize("options", [[], ["--strict", "--client"]], ids=["plain", "stub"])
+def test_the_module_remembers_its_required_properties(generate, options):
+    generate("Article.word_count", "Article.details.isbn", "author.*", options=options)
+    before = {path: path.read_text() for path in Path().glob("made.py*")}
+
+    assert generate(options=["--check"]) == 0
+    assert generate() == 0
+    assert {path: path.read_text() for path in before} == before
+
+
+def test_a_remembered_star_covers_a_new_property_and_what_left_the_schema_is_forgotten(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def generate(*required, **classes):
+        listed = [
+            {"class": name, "properties": [{"name": each, "dataType": ["text"]} for each in properties]}
+            for name, properties in classes.items()
+        ]
+        Path("schema.json").write_text(json.dumps({"classes": listed}))
+        return main(["classes", "--schema=schema.json", "--out=made.py", *(f"--required={it}" for it in required)])
+
+    generate("Post.*", "Tag.name", "Tag.color", "Draft.*", Post=["title"], Tag=["name", "color"], Draft=["text"])
+
+    assert generate(Post=["title", "body"], Tag=["name", "icon"]) == 0
+    assert [is_required(name) for name in ("Post.body", "Tag.name", "Tag.icon")] == [True, True, False]
+
+
+def test_a_module_of_0_7_0_keeps_its_required_properties(generate):
+    generate("Article.*")
+    lines = Path("made.py").read_text().splitlines(keepends=True)
+    Path("made.py").write_text("".join(line for line in lines if not line.startswith("# --required")))
+
+    generate()
+
+    assert is_required("Article.title")
+
+
+def test_a_new_list_replaces_the_remembered_one_and_none_takes_it_back(generate, capsys):
+    generate(out="optional.py")
+    generate("Article.*")
+
+    generate("Author.name")
+    assert (is_required("Article.title"), is_required("Author.name")) == (False, True)
+
+    assert generate("none", "Author.name") == 1
+    assert "--required none can't be combined" in capsys.readouterr().err
+
+    generate("none")
+    assert Path("made.py").read_text() == Path("optional.py").read_text()
+
+
+def test_an_empty_list_of_a_project_takes_all_back(generate):
+    generate("Article.*")
+    Path("pyproject.toml").write_text(
+        f"[tool.weaviate-codegen.classes]\nschema = {json.dumps(str(LIBRARY))}\nout = 'made.py'\nrequired = []\n"
+    )
+
+    assert main([]) == 0
+    assert not is_required("Article.title")
 
 
 def test_a_project_lists_its_required_properties(generate):
