@@ -12,6 +12,7 @@ from dataclasses import replace
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
+from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.record import find_property, properties_of
@@ -22,6 +23,7 @@ from weaviate.cli.check.assigned_fields import AssignedFields
 from weaviate.cli.check.declared_classes import DeclaredClasses
 from weaviate.cli.check.declared_types import DeclaredQuery, DeclaredTypes, Dump, Many, argument, last_name
 from weaviate.cli.check.known_values import Defined
+from weaviate.cli.check.vector_names import in_call, unknown_vectors
 from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
 from weaviate.files.plan.row_edits import RowEdits
@@ -39,6 +41,7 @@ if TYPE_CHECKING:
 
 _MAY_HAVE_USE = re.compile(
     r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump|model_validate|from_orm"
+    r"|additional\s*\.\s*vectors"
 )
 _WRITES = {
     **dict.fromkeys(("create", "update", "replace", "add_data_object"), (0, "data_object", 1)),
@@ -97,6 +100,7 @@ class ModelCheck:
 
     def _of_call(self, source: ParsedFile, call: ast.Call) -> Iterator[str]:
         name = last_name(call)
+        yield from self._of_vectors(source, call)
         if isinstance(call.func, ast.Attribute) and name == "into":
             yield from self._of_into(source, call, call.func.value)
         elif isinstance(call.func, ast.Attribute) and name in {"from_orm", "model_validate"}:
@@ -110,6 +114,20 @@ class ModelCheck:
     def _typed(self, scope: Scope, node: ast.expr | None) -> type[Model] | None:
         found = self._types.of(scope, node)
         return self._classes.typed(found.scope) if isinstance(found, Defined) and not found.is_instance else None
+
+    def _of_vectors(self, source: ParsedFile, call: ast.Call) -> Iterator[str]:
+        """Yield a message for each name of a vector that a call writes out, and that its class does not have."""
+        node, names = in_call(call)
+        if not names or not self._definitions:
+            return
+        if isinstance(node, ast.Constant):
+            name = class_name_of(node.value) if isinstance(node.value, str) and node.value.isidentifier() else None
+        else:
+            found = self._types.of(source.scope_of(call), node)
+            kind = self._classes.typed(found.scope) if isinstance(found, Defined) else None
+            name = kind.__collection__ if kind else None
+        if name in self._definitions:
+            yield from unknown_vectors(names, f"class {name} has", self._definitions[name])
 
     # Reads
 

@@ -1,4 +1,4 @@
-"""Check rules that the builders and the GraphQL schema miss: for cursors, prompts, and computed class names."""
+"""Check rules that the builders and the GraphQL schema miss: for cursors, prompts, vectors and computed class names."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from graphql import value_from_ast_untyped
 
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
+from weaviate.cli.check.vector_names import in_searches, unknown_vectors
 from weaviate.gql.document import fields_of
 from weaviate.gql.validation import argument_errors, class_fields
 from weaviate.search.generative import prompt_properties
@@ -46,7 +47,7 @@ def cursor_errors(document: DocumentNode) -> Iterator[str]:
 
 
 def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject], defined: Collection[str]) -> Iterator[str]:
-    """Yield error messages for unknown properties in prompts, and in queries whose class name is computed.
+    """Yield errors for unknown vectors, and for unknown properties in prompts and queries with a computed class name.
 
     With a computed class name, a property is unknown if no class that matches the name has it. `defined` has the
     properties that the program defines itself. The properties in `defined` are not reported, because the program may
@@ -56,6 +57,7 @@ def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject], defin
         name = query.name.value
         if name in classes:
             yield from _prompt_errors(query, classes[name])
+            yield from unknown_vectors(in_searches(query), f"class {name} has", classes[name])
         elif _STAND_IN.search(name):
             yield from (error for error in _errors_in_any_class(query, classes) if missing_name(error) not in defined)
 
@@ -74,6 +76,7 @@ def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) ->
     subject = ANY_CLASS if pattern == "*" else f"class {pattern} has"
     # Other errors, such as a value of the wrong type, depend on which class it is.
     yield from (error.replace(f"class {name} has", subject) for error in errors if "has no property" in error)
+    yield from unknown_vectors(in_searches(query), subject, *fitting)
 
 
 def _prompt_errors(query: FieldNode, definition: JsonObject) -> Iterator[str]:
