@@ -28,7 +28,7 @@ from weaviate.batch.state import BatchState, default_creation_time
 from weaviate.batch.task_engine import TaskEngine
 from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
-from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
+from weaviate.data.objects import check_targets, class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, row_names
 from weaviate.types import is_mapping
@@ -245,6 +245,9 @@ class AsyncBatch(BatchState[TaskEngine]):
         source, _ = uuid_and_class(from_object_uuid, from_object_class_name, tenant)
         name = class_name_of(from_object_class_name)
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
+        check_targets(
+            from_property_name, (from_object_uuid, from_object_class_name), (to_object_uuid, to_object_class_name)
+        )
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
         key = (source, name, reference_name(from_property_name), target, tenant)
         payload = encode_reference(*key, as_message=engine.as_message)

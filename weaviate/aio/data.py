@@ -28,11 +28,11 @@ from weaviate.data.call_options import (
 from weaviate.data.call_options import ExportOptions as ExportOptions
 from weaviate.data.call_options import PageOptions as PageOptions
 from weaviate.data.object_origin import tenant_of
-from weaviate.data.objects import change_references
+from weaviate.data.objects import change_references, check_targets
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
-from weaviate.types import is_mapping, resource
+from weaviate.types import is_list_or_tuple, is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
@@ -56,6 +56,8 @@ class AsyncReference:
 
     Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
     references: a reference that is added twice is stored twice.
+
+    If a typed cross-reference can't lead to the class of a typed target, a call raises `TypeError`.
     """
 
     def __init__(self, connection: AsyncConnection) -> None:
@@ -74,6 +76,7 @@ class AsyncReference:
         """Add a reference."""
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        check_targets(from_property_name, (from_uuid, from_class_name), (to_uuid, to_class_name))
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
             change_references(operations.objects_class_references_create.build, source, beacon, "Add reference", 200)
@@ -92,6 +95,7 @@ class AsyncReference:
         """Delete all references from the property to one target object. It is not an error if there are none."""
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        check_targets(from_property_name, (from_uuid, from_class_name), (to_uuid, to_class_name))
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
             change_references(operations.objects_class_references_delete.build, source, beacon, "Delete reference", 204)
@@ -111,6 +115,8 @@ class AsyncReference:
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        classes = to_class_names if is_list_or_tuple(to_class_names) else [to_class_names]
+        check_targets(from_property_name, (from_uuid, from_class_name), (*targets, *classes))
         beacons = _beacons(source, targets, to_class_names)
         await self._connection.run(
             change_references(operations.objects_class_references_put.build, source, beacons, "Replace references", 200)

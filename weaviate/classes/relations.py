@@ -161,9 +161,13 @@ class Reference(MutableProperty, Generic[L_co]):
         if not isinstance(item, (Model, Ref)):
             raise self.wrong_type(item, "a list of objects or uuids")
         collection = item.collection if isinstance(item, Ref) else type(item).__collection__
+        self.check_target(collection)
+        return beacon_of(item.id if isinstance(item, Ref) else uuid_of(item), collection)
+
+    def check_target(self, collection: str) -> None:
+        """Raise `TypeError` if the references can't lead to the class `collection`."""
         if collection not in self.targets:
             raise TypeError(f"{self.owner}.{self.attribute} leads to {', '.join(self.targets)}, not to {collection}")
-        return beacon_of(item.id if isinstance(item, Ref) else uuid_of(item), collection)
 
     def _object(self, item: JsonObject) -> Model:
         collection = item.get("__typename")

@@ -24,7 +24,7 @@ from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
     from weaviate.classes.record import Model
     from weaviate.classes.relations import ReferenceExpression
@@ -104,6 +104,31 @@ def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
     from weaviate.classes.expressions import own_name
 
     return own_name(reference, "from_property_name")
+
+
+def check_targets(reference: object, sources: Iterable[object], targets: Iterable[object]) -> None:
+    """Raise `TypeError` if a typed cross-reference can't lead to a typed target. Servers would store it.
+
+    `sources` and `targets` are the arguments of a call that give objects and their classes. Uuids and names of classes
+    among them are skipped, because a name may be an alias.
+    """
+    models = _typed_classes(targets)
+    if not models:
+        return
+    from weaviate.classes.record import properties_of
+
+    declared: Any = getattr(reference, "_property", None)
+    if isinstance(reference, str) and (owners := _typed_classes(sources)):
+        declared = properties_of(owners[0]).get(reference)
+    if declared is not None and declared.is_reference:
+        for model in models:
+            declared.check_target(model.__collection__)
+
+
+def _typed_classes(values: Iterable[object]) -> list[type[Model]]:
+    """Return the typed classes among `values`, and those of the typed objects."""
+    kinds = (value if isinstance(value, type) else type(value) for value in values if not isinstance(value, str))
+    return [cast("type[Model]", kind) for kind in kinds if issubclass(kind, TypedClass)]
 
 
 def uuid_and_class(

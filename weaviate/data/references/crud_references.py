@@ -7,7 +7,14 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
 from weaviate.data.object_origin import tenant_of
-from weaviate.data.objects import ReferenceSource, change_references, optional_class, reference_name, uuid_and_class
+from weaviate.data.objects import (
+    ReferenceSource,
+    change_references,
+    check_targets,
+    optional_class,
+    reference_name,
+    uuid_and_class,
+)
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -26,6 +33,8 @@ class Reference:
 
     Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
     references: a reference that is added twice is stored twice.
+
+    If a typed cross-reference can't lead to the class of a typed target, a call raises `TypeError`.
     """
 
     def __init__(self, connection: Connection) -> None:
@@ -51,6 +60,7 @@ class Reference:
         """
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        check_targets(from_property_name, (from_uuid, from_class_name), (to_uuid, to_class_name))
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
             change_references(operations.objects_class_references_create.build, source, beacon, "Add reference", 200)
@@ -69,6 +79,7 @@ class Reference:
         """Delete all references from the property to one target object. It is not an error if there are none."""
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        check_targets(from_property_name, (from_uuid, from_class_name), (to_uuid, to_class_name))
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
             change_references(operations.objects_class_references_delete.build, source, beacon, "Delete reference", 204)
@@ -88,6 +99,8 @@ class Reference:
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
+        classes = to_class_names if is_list_or_tuple(to_class_names) else [to_class_names]
+        check_targets(from_property_name, (from_uuid, from_class_name), (*targets, *classes))
         beacons = _beacons(source, targets, to_class_names)
         self._connection.run(
             change_references(operations.objects_class_references_put.build, source, beacons, "Replace references", 200)
