@@ -41,7 +41,7 @@ if TYPE_CHECKING:
         Uuid,
         UuidList,
     )
-    from weaviate.classes.typed_client import client_name, unchecked
+    from weaviate.classes.typed_client import client_name, client_names, unchecked
     from weaviate.classes.typed_conditions import Condition, Ordering, all_of, any_of
     from weaviate.classes.verify import Verifier, differences
 
@@ -97,6 +97,7 @@ __all__ = [
     "all_of",
     "any_of",
     "client_name",
+    "client_names",
     "differences",
     "pick",
     "require",
@@ -113,7 +114,7 @@ if not TYPE_CHECKING:  # type checkers would accept any name
         record=["Model", "Nested", "ObjectUuid", "Properties", "Ref", "VectorNames"],
         relations=["Behind", "NestedPath", "Object", "ObjectList", "Path", "Reference"],
         result_classes=["pick", "require"],
-        typed_client=["client_name", "unchecked"],
+        typed_client=["client_name", "client_names", "unchecked"],
         typed_conditions=["Condition", "Ordering", "all_of", "any_of"],
         verify=["Verifier", "differences"],
         scalars=__all__,  # the other names

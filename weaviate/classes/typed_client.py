@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Literal, Never, cast, overload
 from weaviate.classes.record import properties_of
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate.classes.property import TypedProperty
 
@@ -26,6 +26,11 @@ if TYPE_CHECKING:
 
         __slots__ = ()
 
+
+_CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
+_DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
+_DICTS = ("Data", "NearImage", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where")
+_QUERIES = ("Aggregate", "Get")
 
 _PLAIN_TYPES: Mapping[str, Any] = {
     "blob": str,
@@ -48,6 +53,28 @@ def unchecked(value: object) -> Any:
     return value
 
 
+def client_names(module: Mapping[str, Any]) -> list[str]:
+    """Return the public names that only a generated module's stub declares, so that `import *` gives them too.
+
+    `module` is the globals of the generated module. As in the stub, a name gets underscores until no class has it.
+    """
+    taken = _class_names(module)
+    names = [*_CLIENTS, *(name for name in _DEFINITIONS if name not in taken)]
+    for owner in (name for name in taken if hasattr(module[name], "__collection__")):
+        own = [owner + kind for kind in _DICTS + _QUERIES] + [f"Async{owner}{kind}" for kind in _QUERIES]
+        names += [_unused(name, taken) for name in own]
+    return list(dict.fromkeys(names))
+
+
+def _unused(name: str, taken: Collection[str]) -> str:
+    return _unused(f"{name}_", taken) if name in taken else name
+
+
+def _class_names(module: Mapping[str, Any]) -> dict[str, None]:
+    """Return the names of a generated module's classes, in order."""
+    return dict.fromkeys(name for name in module["__all__"] if name in module)
+
+
 def client_name(module: Mapping[str, Any], name: str, api: str | None = None) -> Any:
     """Return the runtime value of a name that only a generated module's stub declares, such as `TypedClient`.
 
@@ -57,20 +84,21 @@ def client_name(module: Mapping[str, Any], name: str, api: str | None = None) ->
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         client = getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
         return client if api is None or match[2] == "Tenant" else _with_api(client, api, module["__name__"], name)
-    if re.fullmatch(r"(Class|Property|Schema)Definition", name):
+    if name in _DEFINITIONS:
         return _dict_type(name, None)
-    match = re.fullmatch(r"(\w+?)(Data|NearImage|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
-    if match and match[1] in module["__all__"]:
+    classes = _class_names(module)
+    match = re.fullmatch(rf"(\w+?)({'|'.join(_DICTS)})_*", name)
+    if match and match[1] in classes:
         model = module[match[1]]
         if match[2] == "Property":
             return _plain_names(model)
         if match[2] in {"Sort", "Where"} and hasattr(model, "__collection__"):
-            models = tuple(module[each] for each in module["__all__"] if hasattr(module.get(each), "__collection__"))
+            models = tuple(module[each] for each in classes if hasattr(module[each], "__collection__"))
             return _argument_type(name, match[2].lower(), model, models)
         return _dict_type(name, model if match[2] in {"Data", "Row"} else None)
     match = re.fullmatch(r"(Async)?(\w+?)(Aggregate|Get)_*", name)
-    if match and (match[2] in module["__all__"] or f"Async{match[2]}" in module["__all__"]):
-        is_async = match[1] and match[2] in module["__all__"]
+    if match and (match[2] in classes or f"Async{match[2]}" in classes):
+        is_async = match[1] and match[2] in classes
         home = import_module("...aio.query" if is_async else f"...gql.{match[3].lower()}", __name__)
         return getattr(home, f"{'Async' if is_async else ''}{match[3]}Builder")
     raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")

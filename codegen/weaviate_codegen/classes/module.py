@@ -36,6 +36,9 @@ _CLIENT_NAMES = '''\
 def __getattr__(name: str) -> typing.Any:
     """Return `TypedClient` and the other names that the stub file beside this module declares."""
     return wv.client_name(globals(), name{api})
+
+
+__all__ += wv.client_names(globals())  # pyright: ignore[reportUnsupportedDunderAll]
 '''
 
 

@@ -3,6 +3,7 @@
 import ast
 import json
 import re
+import sys
 import types
 from pathlib import Path
 
@@ -80,18 +81,18 @@ def test_check_accepts_the_names_of_released_versions(generate):
     assert generate(ODD, "--check") == 0
 
 
-def test_the_client_adds_one_function_to_the_module(generate):
+def test_the_client_adds_one_function_and_its_names_to_the_module(generate):
     generate(ODD)
     plain = Path("made.py").read_text()
 
     generate(ODD, "--client")
 
-    (added,) = ast.parse(Path("made.py").read_text().removeprefix(plain)).body
-    assert added.name == "__getattr__"
+    function, names = ast.parse(Path("made.py").read_text().removeprefix(plain)).body
+    assert (function.name, names.target.id) == ("__getattr__", "__all__")
     assert (load().TypedClient, load().AsyncTypedClient) == (weaviate.Client, weaviate.AsyncClient)
 
 
-def test_every_public_name_of_the_stub_can_be_imported(generate):
+def test_the_module_exports_the_public_names_of_the_stub(generate, monkeypatch):
     generate(ODD, "--client")
     body, module = ast.parse(Path("made.pyi").read_bytes()).body, load()
 
@@ -100,7 +101,11 @@ def test_every_public_name_of_the_stub_can_be_imported(generate):
     names |= {node.targets[0].id for node in body if isinstance(node, ast.Assign)}
 
     assert {"ExceptionWhere", "ExceptionRow_", "TenantClient"} <= names
-    assert [name for name in names if name[0] != "_" and not hasattr(module, name)] == []
+    monkeypatch.setitem(sys.modules, "made", module)
+    imported = {}
+    exec("from made import *", imported)
+    assert imported.keys() - {"__builtins__"} == {name for name in names if name[0] != "_"}
+    assert not hasattr(module, "ExceptionWhereData")
     assert not hasattr(module, "OtherWhere")
 
 
