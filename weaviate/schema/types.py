@@ -1,8 +1,16 @@
 """Types of class definitions, from the OpenAPI document, for completion in editors."""
 
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from weaviate_rest import definitions, settings
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    # Without names, a cross-reference must be able to lead to any class.
+    _Targets = typing_extensions.TypeVar("_Targets", bound=str, default=str)
+else:
+    _Targets = TypeVar("_Targets", bound=str)
 
 ClassDefinition: TypeAlias = definitions.ClassDefinition
 InvertedIndexConfig: TypeAlias = definitions.InvertedIndexConfig
@@ -12,10 +20,11 @@ PropertyDefinition: TypeAlias = definitions.PropertyDefinition
 ReplicationConfig: TypeAlias = definitions.ReplicationConfig
 VectorConfig: TypeAlias = definitions.VectorConfig
 
-CheckedDefinition: TypeAlias = settings.Class[settings.ClassName]
+CheckedDefinition: TypeAlias = settings.Class[_Targets]
 """A class definition in which type checkers report unknown keys and values.
 
-Its type parameter is a `Literal` of the class names that cross-references may point to.
+Its type parameter is a `Literal` of the class names that cross-references may point to. Without it, checkers accept
+any data type, because it could be the name of a class.
 """
 
 ClassSettings: TypeAlias = settings.Class[Any]

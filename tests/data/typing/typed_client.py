@@ -273,6 +273,9 @@ def definitions_are_checked_without_a_generated_module(client: weaviate.Client) 
     }
     client.schema.create_class(note)
     note = {"class": "Note", "properties": [{"name": "a", "dataType": ["txt"]}]}  # mistake
+    bare: CheckedDefinition = {"class": "Note", "properties": [{"name": "a", "dataType": ["Author"]}]}
+    client.schema.create_class(bare)
+    bare = {"class": "Note", "vectorIndexConfig": {"distnce": "dot"}}  # mistake
 
 
 def a_property_called_uuid_keeps_its_name(item: own_uuid.Ticket) -> None:
