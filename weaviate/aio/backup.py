@@ -24,6 +24,9 @@ from weaviate.backup.backup import (
 from weaviate.backup.backup_options import (
     BackupLocation,
     BackupOptions,
+    ClosedBackupLocation,
+    ClosedBackupOptions,
+    ClosedRestoreOptions,
     RestoreOptions,
     location_of,
     options_body,
@@ -59,7 +62,7 @@ class AsyncBackup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -81,7 +84,7 @@ class AsyncBackup:
         )
 
     async def get_create_status(
-        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
@@ -97,7 +100,7 @@ class AsyncBackup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -118,7 +121,7 @@ class AsyncBackup:
         )
 
     async def get_restore_status(
-        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
@@ -139,14 +142,14 @@ class AsyncBackup:
         backups = [_info(each.to_dict()) for each in found]
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
-    async def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
         await self._connection.run(typed_result(operation, f"Cancel backup {name}"))
 
-    async def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+    async def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.36", "backup.cancel_restore", self._connection.server_version)

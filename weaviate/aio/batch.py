@@ -47,7 +47,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.files.sources import AsyncObjects, FileOptions, IfExists, UuidSource, VectorSource
+    from weaviate.files.sources import AsyncObjects, ClosedFileOptions, IfExists, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 
@@ -274,7 +274,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         total: int | None = None,
         objects_per_minute: float | None = None,
         if_exists: IfExists = "replace",
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -344,7 +344,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
@@ -362,7 +362,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     async def update_objects(
         self,
@@ -379,7 +379,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 

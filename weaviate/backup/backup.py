@@ -12,6 +12,9 @@ from weaviate._server.catalog import resolve, resolve_all
 from weaviate.backup.backup_options import (
     BackupLocation,
     BackupOptions,
+    ClosedBackupLocation,
+    ClosedBackupOptions,
+    ClosedRestoreOptions,
     RestoreOptions,
     location_of,
     options_body,
@@ -78,7 +81,7 @@ class Backup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -99,7 +102,7 @@ class Backup:
         )
 
     def get_create_status(
-        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
@@ -113,7 +116,7 @@ class Backup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -134,7 +137,7 @@ class Backup:
         )
 
     def get_restore_status(
-        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
@@ -154,14 +157,14 @@ class Backup:
         backups = [_info(each.to_dict()) for each in found]
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
-    def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
         self._connection.run(typed_result(operation, f"Cancel backup {name}"))
 
-    def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.36", "backup.cancel_restore", self._connection.server_version)

@@ -66,6 +66,24 @@ class RestoreOptions(BackupLocation, total=False):
     extra_body: Mapping[str, Any] | None
 
 
+# For signatures, because ty accepts any keyword for an open TypedDict. Programs may extend the open ones.
+if TYPE_CHECKING:
+
+    class ClosedBackupLocation(BackupLocation, closed=True):
+        """`BackupLocation` and no others."""
+
+    class ClosedBackupOptions(BackupOptions, closed=True):
+        """`BackupOptions` and no others."""
+
+    class ClosedRestoreOptions(RestoreOptions, closed=True):
+        """`RestoreOptions` and no others."""
+
+else:
+    ClosedBackupLocation = BackupLocation
+    ClosedBackupOptions = BackupOptions
+    ClosedRestoreOptions = RestoreOptions
+
+
 _OPTIONS: dict[str, tuple[type, str, str]] = {
     "base_backup_id": (str, "1.34.18, 1.35.13, 1.36.3", "incremental_base_backup_id"),
     "bucket": (str, "1.27.2", "config.Bucket"),

@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
-    from weaviate.files.sources import FileOptions, IfExists, Objects, UuidSource, VectorSource
+    from weaviate.files.sources import ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 
@@ -287,7 +287,7 @@ class Batch(BatchState[ThreadEngine]):
         total: int | None = None,
         objects_per_minute: float | None = None,
         if_exists: IfExists = "replace",
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -357,7 +357,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
@@ -375,7 +375,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     def update_objects(
         self,
@@ -392,7 +392,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 

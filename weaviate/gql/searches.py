@@ -77,7 +77,7 @@ else:
     OtherName = TypeVar("OtherName", bound=str)
 
 
-class SearchOptions(TypedDict, Generic[Name], total=False):
+class _SearchOptions(TypedDict, Generic[Name], total=False):
     """The keywords of a search: the named vectors to search in, and the largest distance or smallest certainty."""
 
     target: Name | Sequence[Name] | None
@@ -220,7 +220,7 @@ class HybridFusion(str, Enum):
     RELATIVE_SCORE = "relativeScoreFusion"
 
 
-class HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
+class _HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
     """Options of hybrid searches that v3 did not have."""
 
     target: Name | Sequence[Name] | None
@@ -230,6 +230,18 @@ class HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
     max_vector_distance: float | None
     bm25_search_operator: SearchOperator | AnyDict
     depth: int | None
+
+
+if TYPE_CHECKING:  # closed, because ty accepts any keyword for an open TypedDict
+
+    class SearchOptions(_SearchOptions[Name], closed=True):
+        """The keywords of a search."""
+
+    class HybridOptions(_HybridOptions[Name, OtherName], closed=True):
+        """The keywords of a hybrid search."""
+
+else:
+    SearchOptions, HybridOptions = _SearchOptions, _HybridOptions
 
 
 _HYBRID_OPTIONS = {

@@ -96,3 +96,13 @@ class FileOptions(TypedDict, total=False):
 
     schema: str | PathLike[str] | None
     """A JSON file with the definition to create a missing class from. Default: the schema of an export."""
+
+
+# For signatures, because ty accepts any keyword for an open TypedDict. Programs may extend the open one.
+if TYPE_CHECKING:
+
+    class ClosedFileOptions(FileOptions, closed=True):
+        """`FileOptions` and no others."""
+
+else:
+    ClosedFileOptions = FileOptions

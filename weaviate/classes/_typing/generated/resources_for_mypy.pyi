@@ -34,9 +34,9 @@ from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
 from weaviate.backup.backup import Backup
 from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import BackupLocation
-from weaviate.backup.backup_options import BackupOptions
-from weaviate.backup.backup_options import RestoreOptions
+from weaviate.backup.backup_options import ClosedBackupLocation
+from weaviate.backup.backup_options import ClosedBackupOptions
+from weaviate.backup.backup_options import ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
@@ -74,7 +74,7 @@ from weaviate.data.export import Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import FileOptions
+from weaviate.files.sources import ClosedFileOptions
 from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
@@ -437,81 +437,83 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def get_create_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
     @overload
     def get_all(self, backend: Computed) -> list[BackupInfo]: ...
     @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation]) -> None: ...
-    @overload
-    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
-    @overload
-    def cancel_restore(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+    def cancel(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
     @overload
-    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
+    @overload
+    def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
 
 class BatchAddDataObject:
     @overload
@@ -565,25 +567,25 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
 
 class BatchUpdateObjects:
@@ -593,7 +595,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def __call__(
@@ -601,7 +603,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def __call__(
@@ -609,7 +611,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
 
 class BatchDeleteObjects:
@@ -1370,66 +1372,66 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     async def restore(
         self, backup_id: str, backend: dicts.Backend | Rough,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     async def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
@@ -1437,16 +1439,18 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def get_all(self, backend: Computed) -> list[BackupInfo]: ...
     @overload
     async def cancel(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
     @overload
-    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
     @overload
     async def cancel_restore(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
     @overload
-    async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None: ...
+    async def cancel_restore(
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
 
 class AsyncBatchAddDataObject:
     @overload
@@ -1500,25 +1504,25 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
 
 class AsyncBatchUpdateObjects:
@@ -1528,7 +1532,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def __call__(
@@ -1536,7 +1540,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def __call__(
@@ -1544,7 +1548,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
 
 class AsyncBatchDeleteObjects:

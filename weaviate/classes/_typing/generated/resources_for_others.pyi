@@ -34,9 +34,9 @@ from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
 from weaviate.backup.backup import Backup
 from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import BackupLocation
-from weaviate.backup.backup_options import BackupOptions
-from weaviate.backup.backup_options import RestoreOptions
+from weaviate.backup.backup_options import ClosedBackupLocation
+from weaviate.backup.backup_options import ClosedBackupOptions
+from weaviate.backup.backup_options import ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
@@ -68,7 +68,7 @@ from weaviate.data.export import Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import FileOptions
+from weaviate.files.sources import ClosedFileOptions
 from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
@@ -370,7 +370,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -380,31 +380,31 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
@@ -412,7 +412,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -422,31 +422,31 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
@@ -458,16 +458,16 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def get_all(self, backend: Computed) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups."""
     @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
-    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
 
 class BatchAddDataObject:
@@ -539,7 +539,7 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -579,21 +579,21 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
@@ -604,7 +604,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -633,7 +633,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -642,7 +642,7 @@ class BatchUpdateObjects:
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
@@ -1724,7 +1724,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -1734,31 +1734,31 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     async def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[BackupOptions],
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
@@ -1766,7 +1766,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -1776,31 +1776,31 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[RestoreOptions],
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
@@ -1812,16 +1812,18 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def get_all(self, backend: Computed) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups."""
     @overload
-    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    async def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
-    async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[BackupLocation]) -> None:
+    async def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
 
 class AsyncBatchAddDataObject:
@@ -1893,7 +1895,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -1933,21 +1935,21 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
@@ -1958,7 +1960,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -1987,7 +1989,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -1996,7 +1998,7 @@ class AsyncBatchUpdateObjects:
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 

@@ -34,9 +34,9 @@ from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
 from weaviate.backup.backup import Backup
 from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import BackupLocation
-from weaviate.backup.backup_options import BackupOptions
-from weaviate.backup.backup_options import RestoreOptions
+from weaviate.backup.backup_options import ClosedBackupLocation
+from weaviate.backup.backup_options import ClosedBackupOptions
+from weaviate.backup.backup_options import ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
@@ -70,7 +70,7 @@ from weaviate.data.export import Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import FileOptions
+from weaviate.files.sources import ClosedFileOptions
 from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
@@ -470,7 +470,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -481,7 +481,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
@@ -489,7 +489,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
@@ -497,18 +497,18 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     def get_create_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
@@ -516,7 +516,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -526,32 +526,34 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     def get_restore_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
@@ -565,21 +567,21 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups."""
     @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
     def cancel(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
     def cancel_restore(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
 
@@ -657,7 +659,7 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -697,14 +699,14 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
@@ -712,7 +714,7 @@ class BatchImportObjects(Generic[_KnownName]):
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
@@ -723,7 +725,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -752,7 +754,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -761,7 +763,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
@@ -1907,7 +1909,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -1918,7 +1920,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
@@ -1926,7 +1928,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
@@ -1934,18 +1936,18 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users."""
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     async def get_create_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
@@ -1953,7 +1955,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -1963,32 +1965,34 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist."""
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     async def get_restore_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
@@ -2002,21 +2006,23 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups."""
     @overload
-    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
     async def cancel(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
-    async def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
     async def cancel_restore(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
 
@@ -2094,7 +2100,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -2134,14 +2140,14 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
     @overload
@@ -2149,7 +2155,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row."""
 
@@ -2160,7 +2166,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -2189,7 +2195,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -2198,7 +2204,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 

@@ -1,0 +1,57 @@
+"""Each overload of `client.data_object` takes the arguments of its method, also those in `call_options.py`."""
+
+import inspect
+from typing import get_overloads
+
+import pytest
+
+from weaviate.data import call_options
+from weaviate.data.crud_data import DataObject
+
+OVERLOADS = [
+    pytest.param(method, overload, id=f"{name}-{number}")
+    for name, method in inspect.getmembers(DataObject, inspect.isfunction)
+    for number, overload in enumerate(get_overloads(method))
+    if "options" in inspect.signature(overload).parameters
+]
+NOT_OFFERED = {
+    "WriteOptions": {"class_name"},  # a typed object knows its class
+    "ReadOptions": {"after", "limit", "offset", "sort"},  # `get` with a uuid reads one object
+}
+# Only `exact=True` allows `==` on words.
+NARROWER = {
+    "Where | AnyDict | Condition[Any] | None": "Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None",
+    "Required[Literal[True]]": "bool",
+}
+
+
+def options_of(overload):
+    """Return the name of the type in `Unpack[...]`, and the annotation of each of its keys."""
+    name = overload.__annotations__["options"].removeprefix("Unpack[").removesuffix("]")
+    bases = reversed(getattr(call_options, name).__mro__)
+    return name, {key: text for base in bases for key, text in inspect.get_annotations(base).items()}
+
+
+@pytest.mark.parametrize(("method", "overload"), OVERLOADS)
+def test_an_overload_takes_the_arguments_of_its_method(method, overload):
+    name, options = options_of(overload)
+    written_out = inspect.signature(overload).parameters.keys() - {"options"}
+
+    expected = inspect.signature(method).parameters.keys() - written_out - NOT_OFFERED.get(name, set())
+
+    assert options.keys() == expected
+
+
+@pytest.mark.parametrize(("method", "overload"), OVERLOADS)
+def test_an_option_has_the_type_of_its_argument(method, overload):
+    _, options = options_of(overload)
+
+    types = {key: NARROWER.get(text, text) for key, text in options.items()}
+
+    assert types == {key: method.__annotations__[key] for key in options}
+
+
+def test_every_type_of_options_is_compared():
+    declared = {name for name, kind in inspect.getmembers(call_options, inspect.isclass) if name[0] != "_"}
+
+    assert {options_of(each.values[1])[0] for each in OVERLOADS} == declared - {"Any", "TypedDict"}
