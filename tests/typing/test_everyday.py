@@ -54,7 +54,7 @@ NEED_A_THOROUGH_CHECKER = {
     *("vector name in a hybrid search", "vector name in a search", "vector name in a write"),
 }
 """The mistakes with typed classes that are in a string or a dict."""
-NOT_FOUND_BY = {"ty": NEED_A_THOROUGH_CHECKER | {"option of a search"}, "pyrefly": NEED_A_THOROUGH_CHECKER}
+NOT_FOUND_BY = {"ty": NEED_A_THOROUGH_CHECKER, "pyrefly": NEED_A_THOROUGH_CHECKER}
 CAUSES = {
     "class name": "Artikel",
     "selected property": "titel",

@@ -9,6 +9,7 @@ import pytest
 from weaviate_codegen.cli import main
 
 from tests.typing import checkers
+from weaviate.cli import command_line
 
 LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 
@@ -185,6 +186,32 @@ def test_pydantic_refuses_none_for_a_required_property_in_data_but_not_in_a_row(
     assert row.validate_python(content) == content
     with pytest.raises(pydantic.ValidationError, match="should be a valid string"):
         data.validate_python(content)
+
+
+WRITES = """\
+from made import Article
+def write(client, values, uuid):
+    client.data_object.create(Article(title="Tides"))  # lacks it
+    client.data_object.replace(data_object=Article(title="Tides"), uuid=uuid)  # lacks it
+    client.batch.add_data_object(Article(title="Tides"))  # lacks it
+    client.data_object.create(Article(title="Tides", word_count=3))
+    client.data_object.create(Article(title="Tides", **values))
+    client.data_object.update(Article(title="Tides"), uuid=uuid)
+    later = Article(title="Tides")
+    later.word_count = 3
+    client.data_object.create(later)
+"""
+
+
+def test_the_command_check_reports_a_new_object_that_is_written_without_a_required_property(generate, capsys):
+    generate("Article.title", "Article.wordCount", options=["--strict", "--client"])
+    Path("app.py").write_text(WRITES)
+
+    assert command_line.main(["check", "app.py"]) == 1
+
+    message = "Article.word_count is required, but the object has no value for it: give it one"
+    lines = [number for number, line in enumerate(WRITES.splitlines(), 1) if line.endswith("# lacks it")]
+    assert capsys.readouterr().out.splitlines()[:-2] == [f"app.py:{line}: {message}" for line in lines]
 
 
 PROGRAM = """\

@@ -8,7 +8,7 @@ import re
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate import classes as wv
 from weaviate.cli.check.declared_types import DeclaredAlias, Many, argument, last_name, unquoted
@@ -101,6 +101,18 @@ class DeclaredClasses:
         kind.__collection__, kind.__strict__ = str(collection.value), "strict" in base
         result: type[wv.Model] = kind
         return result
+
+    def required(self, scope: Scope) -> list[str]:
+        """Return the Python names of the required properties of the typed class `scope`."""
+        declared = self._types.of(scope, cast("ast.ClassDef", scope.node).bases[0])
+        names: list[str] = []
+        for statement in body_of(declared.scope.node) if isinstance(declared, Defined) else ():
+            match statement:
+                case ast.AnnAssign(target=ast.Name(id=attribute), value=ast.Call(keywords=keywords)):
+                    names += [attribute for each in keywords if each.arg == "required"]
+                case _:
+                    pass
+        return names
 
     def _properties(self, scope: Scope) -> dict[str, TypedProperty]:
         found: dict[str, TypedProperty] = {}

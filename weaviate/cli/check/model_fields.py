@@ -108,6 +108,7 @@ class ModelCheck:
         elif isinstance(call.func, ast.Attribute) and name in _WRITES:
             if "_" in name or last_name(call.func.value) == "data_object":
                 yield from self._of_write(source.scope_of(call), call)
+                yield from self._of_new_object(source.scope_of(call), call)
         elif call.keywords:
             yield from self._of_constructor(source.scope_of(call), call)
 
@@ -126,7 +127,7 @@ class ModelCheck:
             found = self._types.of(source.scope_of(call), node)
             kind = self._classes.typed(found.scope) if isinstance(found, Defined) else None
             name = kind.__collection__ if kind else None
-        if name in self._definitions:
+        if name is not None and name in self._definitions:
             yield from unknown_vectors(names, f"class {name} has", self._definitions[name])
 
     # Reads
@@ -230,6 +231,22 @@ class ModelCheck:
                     kind(**{item.name: None})
                 except TypeError as error:
                     yield f"{model.name}.{item.name} ({item.place}) is written, but {error}"
+
+    def _of_new_object(self, scope: Scope, call: ast.Call) -> Iterator[str]:
+        """Yield a message for each required property that a call like `create(Ticket(title="a"))` leaves out.
+
+        An object in a variable is not checked, because the program may assign the property later.
+        """
+        node = argument(call, 0, "data_object")
+        if last_name(call) not in {"add_data_object", "create", "replace"} or not isinstance(node, ast.Call):
+            return
+        found, kind = self._types.of(scope, node.func), self._typed(scope, node.func)
+        if not kind or not isinstance(found, Defined) or node.args or any(each.arg is None for each in node.keywords):
+            return
+        given = [find_property(kind, each.arg or "") for each in node.keywords]
+        for name in self._classes.required(found.scope):
+            if find_property(kind, name) not in given:
+                yield f"{kind.__name__}.{name} is required, but the object has no value for it: give it one"
 
     def _of_write(self, scope: Scope, call: ast.Call) -> Iterator[str]:
         position, keyword, class_position = _WRITES[last_name(call)]
