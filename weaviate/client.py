@@ -45,7 +45,6 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.operations import RestApi
-    from weaviate.connect.transport import Certificate, Proxies, Verify
     from weaviate.connect.user_transport import HttpxTransport
     from weaviate.contextionary.crud_contextionary import Contextionary
     from weaviate.data.crud_data import DataObject
@@ -56,7 +55,7 @@ if TYPE_CHECKING:
     from weaviate.rbac.roles import Roles
     from weaviate.rbac.users import Users
     from weaviate.schema.crud_schema import Schema
-    from weaviate.types import AnyDict, JsonObject, TimeoutConfig
+    from weaviate.types import AnyDict, Certificate, JsonObject, Proxies, TimeoutConfig, Verify
 
     RestT_co = TypeVar("RestT_co", covariant=True, default=RestApi)
     BlockingTransport: TypeAlias = Transport | HttpxTransport

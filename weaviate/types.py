@@ -6,7 +6,16 @@ import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cached_property
-from typing import Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar, cast
+
+if TYPE_CHECKING:
+    import os
+    import ssl
+
+    _File: TypeAlias = str | os.PathLike[str]
+    Verify: TypeAlias = bool | _File | ssl.SSLContext
+    Certificate: TypeAlias = _File | tuple[_File, _File] | tuple[_File, _File, str]
+    Proxies: TypeAlias = Mapping[str, str] | str
 
 T_co = TypeVar("T_co", covariant=True)
 

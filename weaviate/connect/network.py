@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     import httpx2
 
-    from weaviate.connect.transport import Certificate, Proxies, Verify
+    from weaviate.types import Certificate, Proxies, Verify
 
 _CA_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
 

@@ -19,15 +19,8 @@ from weaviate._core.pickles import upgrade_pickles
 from weaviate.exceptions import SNIPPET_LENGTH, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
-    import os
-    import ssl
     from collections.abc import Callable, Iterator, Mapping
     from types import ModuleType
-
-    _File: TypeAlias = str | os.PathLike[str]
-    Verify: TypeAlias = bool | _File | ssl.SSLContext
-    Certificate: TypeAlias = _File | tuple[_File, _File] | tuple[_File, _File, str]
-    Proxies: TypeAlias = Mapping[str, str] | str
 
 LARGE_BODY = 2**17
 """The size in bytes above which glibc maps each block separately, until `keep_freed_memory` is called."""
