@@ -24,7 +24,7 @@ from weaviate.batch.state import BatchState, default_creation_time
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
-from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
+from weaviate.data.objects import check_targets, class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, row_names
 from weaviate.types import is_mapping
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
-    from weaviate.files.sources import FileOptions, IfExists, Objects, UuidSource, VectorSource
+    from weaviate.files.sources import ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 
@@ -258,6 +258,9 @@ class Batch(BatchState[ThreadEngine]):
         source, _ = uuid_and_class(from_object_uuid, from_object_class_name, tenant)
         name = class_name_of(from_object_class_name)
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
+        check_targets(
+            from_property_name, (from_object_uuid, from_object_class_name), (to_object_uuid, to_object_class_name)
+        )
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
         key = (source, name, reference_name(from_property_name), target, tenant)
         payload = encode_reference(*key, as_message=engine.as_message)
@@ -284,7 +287,7 @@ class Batch(BatchState[ThreadEngine]):
         total: int | None = None,
         objects_per_minute: float | None = None,
         if_exists: IfExists = "replace",
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -354,7 +357,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
@@ -372,7 +375,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     def update_objects(
         self,
@@ -389,7 +392,7 @@ class Batch(BatchState[ThreadEngine]):
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 

@@ -9,6 +9,7 @@ import pytest
 from weaviate_codegen.cli import main
 
 from tests.typing import checkers
+from weaviate.cli import command_line
 
 LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 
@@ -28,6 +29,15 @@ def load():
     module = types.ModuleType("made")
     exec(Path("made.py").read_bytes(), vars(module))
     return module
+
+
+def is_required(place):
+    owner, name = place.split(".")
+    try:
+        getattr(load(), owner)(**{name: None})
+    except ValueError:
+        return True
+    return False
 
 
 @pytest.mark.parametrize("name", ["Article.wordCount", "Article.word_count", "article.wordCount", "Article.*"])
@@ -94,6 +104,67 @@ def test_check_reports_a_stub_with_other_required_properties(generate, capsys):
     assert capsys.readouterr().out == "differs  made.pyi\n"
 
 
+@pytest.mark.parametrize("options", [[], ["--strict", "--client"]], ids=["plain", "stub"])
+def test_the_module_remembers_its_required_properties(generate, options):
+    generate("Article.word_count", "Article.details.isbn", "author.*", options=options)
+    before = {path: path.read_text() for path in Path().glob("made.py*")}
+
+    assert generate(options=["--check"]) == 0
+    assert generate() == 0
+    assert {path: path.read_text() for path in before} == before
+
+
+def test_a_remembered_star_covers_a_new_property_and_what_left_the_schema_is_forgotten(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def generate(*required, **classes):
+        listed = [
+            {"class": name, "properties": [{"name": each, "dataType": ["text"]} for each in properties]}
+            for name, properties in classes.items()
+        ]
+        Path("schema.json").write_text(json.dumps({"classes": listed}))
+        return main(["classes", "--schema=schema.json", "--out=made.py", *(f"--required={it}" for it in required)])
+
+    generate("Post.*", "Tag.name", "Tag.color", "Draft.*", Post=["title"], Tag=["name", "color"], Draft=["text"])
+
+    assert generate(Post=["title", "body"], Tag=["name", "icon"]) == 0
+    assert [is_required(name) for name in ("Post.body", "Tag.name", "Tag.icon")] == [True, True, False]
+
+
+def test_a_module_of_0_7_0_keeps_its_required_properties(generate):
+    generate("Article.*")
+    lines = Path("made.py").read_text().splitlines(keepends=True)
+    Path("made.py").write_text("".join(line for line in lines if not line.startswith("# --required")))
+
+    generate()
+
+    assert is_required("Article.title")
+
+
+def test_a_new_list_replaces_the_remembered_one_and_none_takes_it_back(generate, capsys):
+    generate(out="optional.py")
+    generate("Article.*")
+
+    generate("Author.name")
+    assert (is_required("Article.title"), is_required("Author.name")) == (False, True)
+
+    assert generate("none", "Author.name") == 1
+    assert "--required none can't be combined" in capsys.readouterr().err
+
+    generate("none")
+    assert Path("made.py").read_text() == Path("optional.py").read_text()
+
+
+def test_an_empty_list_of_a_project_takes_all_back(generate):
+    generate("Article.*")
+    Path("pyproject.toml").write_text(
+        f"[tool.weaviate-codegen.classes]\nschema = {json.dumps(str(LIBRARY))}\nout = 'made.py'\nrequired = []\n"
+    )
+
+    assert main([]) == 0
+    assert not is_required("Article.title")
+
+
 def test_a_project_lists_its_required_properties(generate):
     generate("Article.title", "Author.*", out="by_options.py")
     Path("pyproject.toml").write_text(
@@ -115,6 +186,32 @@ def test_pydantic_refuses_none_for_a_required_property_in_data_but_not_in_a_row(
     assert row.validate_python(content) == content
     with pytest.raises(pydantic.ValidationError, match="should be a valid string"):
         data.validate_python(content)
+
+
+WRITES = """\
+from made import Article
+def write(client, values, uuid):
+    client.data_object.create(Article(title="Tides"))  # lacks it
+    client.data_object.replace(data_object=Article(title="Tides"), uuid=uuid)  # lacks it
+    client.batch.add_data_object(Article(title="Tides"))  # lacks it
+    client.data_object.create(Article(title="Tides", word_count=3))
+    client.data_object.create(Article(title="Tides", **values))
+    client.data_object.update(Article(title="Tides"), uuid=uuid)
+    later = Article(title="Tides")
+    later.word_count = 3
+    client.data_object.create(later)
+"""
+
+
+def test_the_command_check_reports_a_new_object_that_is_written_without_a_required_property(generate, capsys):
+    generate("Article.title", "Article.wordCount", options=["--strict", "--client"])
+    Path("app.py").write_text(WRITES)
+
+    assert command_line.main(["check", "app.py"]) == 1
+
+    message = "Article.word_count is required, but the object has no value for it: give it one"
+    lines = [number for number, line in enumerate(WRITES.splitlines(), 1) if line.endswith("# lacks it")]
+    assert capsys.readouterr().out.splitlines()[:-2] == [f"app.py:{line}: {message}" for line in lines]
 
 
 PROGRAM = """\

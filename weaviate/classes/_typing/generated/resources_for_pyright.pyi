@@ -34,9 +34,9 @@ from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
 from weaviate.backup.backup import Backup
 from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import BackupLocation
-from weaviate.backup.backup_options import BackupOptions
-from weaviate.backup.backup_options import RestoreOptions
+from weaviate.backup.backup_options import ClosedBackupLocation
+from weaviate.backup.backup_options import ClosedBackupOptions
+from weaviate.backup.backup_options import ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
@@ -71,7 +71,7 @@ from weaviate.data.export import Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import FileOptions
+from weaviate.files.sources import ClosedFileOptions
 from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
@@ -471,7 +471,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -482,7 +482,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
@@ -490,7 +490,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
@@ -498,18 +498,18 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
     def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     def get_create_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """For a computed argument."""
     @overload
@@ -517,7 +517,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -527,32 +527,34 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     def get_restore_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """For a computed argument."""
     @overload
@@ -566,21 +568,21 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> list[BackupInfo]:
         """For a computed argument."""
     @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
     def cancel(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """For a computed argument."""
     @overload
-    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
     def cancel_restore(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """For a computed argument."""
 
@@ -658,7 +660,7 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -698,14 +700,14 @@ class BatchImportObjects(Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch."""
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch."""
     @overload
@@ -713,7 +715,7 @@ class BatchImportObjects(Generic[_KnownName]):
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """For a computed argument."""
 
@@ -724,7 +726,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -753,7 +755,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -762,7 +764,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
@@ -1906,7 +1908,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[BackupOptions],
+        **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
@@ -1917,7 +1919,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
@@ -1925,7 +1927,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
@@ -1933,18 +1935,18 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[BackupOptions],
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse:
         """For a computed argument."""
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
     @overload
     async def get_create_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse:
         """For a computed argument."""
     @overload
@@ -1952,7 +1954,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[RestoreOptions],
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
@@ -1962,32 +1964,34 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     async def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[RestoreOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """For a computed argument."""
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation],
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
     @overload
     async def get_restore_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse:
         """For a computed argument."""
     @overload
@@ -2001,21 +2005,23 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> list[BackupInfo]:
         """For a computed argument."""
     @overload
-    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
     @overload
     async def cancel(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """For a computed argument."""
     @overload
-    async def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[BackupLocation]) -> None:
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
     @overload
     async def cancel_restore(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[BackupLocation],
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None:
         """For a computed argument."""
 
@@ -2093,7 +2099,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
 
@@ -2133,14 +2139,14 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch."""
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[FileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch."""
     @overload
@@ -2148,7 +2154,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[FileOptions],
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """For a computed argument."""
 
@@ -2159,7 +2165,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references.
 
@@ -2188,7 +2194,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[FileOptions],
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
@@ -2197,7 +2203,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[FileOptions],
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
