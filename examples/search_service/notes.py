@@ -27,7 +27,7 @@ class _NoteProperties(wv.Properties):
     title: wv.strict.Words[typing.Literal["Note.title"], _NoteProperties] = wv.strict.Words("title")
 
 
-class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
+class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
     """A note of one customer."""
 
     __collection__ = "Note"
@@ -66,14 +66,26 @@ class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
         @classmethod
         def __tag__(cls) -> wv.strict.Tags[Note, _NoteProperties | wv.strict.Id]: ...
         @classmethod
-        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id]: ...
+        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id, wv.strict.AllScores]: ...
         @classmethod
-        def __select__(cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /) -> Note[wv.strict.Tag]: ...
+        def __select__(
+            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
+        ) -> Note[wv.strict.Tag, wv.strict.AllScores]: ...
+        @classmethod
+        def __stored__(
+            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
+        ) -> Note[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
         def __widen__(
-            self, row: Note[wv.strict.Before], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Note[wv.strict.Before | wv.strict.Tag]: ...
-        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate]: ...
-        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank]: ...
+            self, row: Note[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
+        ) -> Note[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
+        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
+        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
+        def __by_keywords__(
+            self: Note[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
+        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
+        def __grouped__(
+            self: Note[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
+        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
 
 
 class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProperties]):
@@ -88,3 +100,6 @@ verify = wv.Verifier(
 def __getattr__(name: str) -> typing.Any:
     """Return `TypedClient` and the other names that the stub file beside this module declares."""
     return wv.client_name(globals(), name)
+
+
+__all__ += wv.client_names(globals())  # pyright: ignore[reportUnsupportedDunderAll]

@@ -15,13 +15,16 @@
 import datetime
 import typing
 from collections.abc import Sequence as _Sequence_
+from typing import Any as _Any_, Never as _Never_, overload as _overload_
 
 from typing_extensions import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
 
 from weaviate import classes as wv
 from weaviate.classes.client_types import UUID as _UUID_, LinkTo as _LinkTo_, SequenceNotStr as _SequenceNotStr_
 from weaviate.classes.client_types import AsyncRestT_co as _AsyncRestT_co_, RestT_co as _RestT_co_
-from weaviate.classes.client_types import checker, checks, clients, dicts, entries, queries
+from weaviate.classes.client_types import COMPUTED as _COMPUTED_, Computed as _Computed_, Unlisted as _Unlisted_
+from weaviate.classes.client_types import NoResult as _NoResult_
+from weaviate.classes.client_types import checker, checks, dicts, queries, resources, tables
 from weaviate.classes.client_types import arguments as _api_
 from weaviate.classes.client_types import AsyncRest as _AsyncRest_, Rest as _Rest_
 
@@ -35,7 +38,7 @@ class _NoteProperties(wv.Properties):
     tags: wv.strict.TextList[typing.Literal["Note.tags"], _NoteProperties] = ...
     title: wv.strict.Words[typing.Literal["Note.title"], _NoteProperties] = ...
 
-class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
+class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
     """A note of one customer."""
 
     __collection__ = "Note"
@@ -64,14 +67,26 @@ class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected]):
         @classmethod
         def __tag__(cls) -> wv.strict.Tags[Note, _NoteProperties | wv.strict.Id]: ...
         @classmethod
-        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id]: ...
+        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id, wv.strict.AllScores]: ...
         @classmethod
-        def __select__(cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /) -> Note[wv.strict.Tag]: ...
+        def __select__(
+            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
+        ) -> Note[wv.strict.Tag, wv.strict.AllScores]: ...
+        @classmethod
+        def __stored__(
+            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
+        ) -> Note[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
         def __widen__(
-            self, row: Note[wv.strict.Before], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Note[wv.strict.Before | wv.strict.Tag]: ...
-        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate]: ...
-        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank]: ...
+            self, row: Note[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
+        ) -> Note[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
+        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
+        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
+        def __by_keywords__(
+            self: Note[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
+        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
+        def __grouped__(
+            self: Note[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
+        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
 
 class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProperties]):
     """The properties of Note behind a reference."""
@@ -197,11 +212,10 @@ AsyncNoteAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
 ]
 _Note_Object: typing.TypeAlias = dicts.Stored[_Note_Stored, _Note_Vectors]
 
-_Page1_Names: typing.TypeAlias = typing.Literal["Note"]
-_KnownName: typing.TypeAlias = _Page1_Names
+_KnownName: typing.TypeAlias = typing.Literal["Note"]
 _KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]
 _MultiTenantName: typing.TypeAlias = typing.Literal["Note"]
-_ClassWithoutTenants: typing.TypeAlias = typing.Never | type[queries.NeedsNoTenant]
+_NameWithoutTenants: typing.TypeAlias = typing.Never
 _ReferenceName: typing.TypeAlias = typing.Never
 _KnownVector: typing.TypeAlias = typing.Literal["", "meaning"]
 _KnownSelection: typing.TypeAlias = _Sequence_[typing.Literal["body", "digest", "source", "tags", "title"] | _LinkTo_]
@@ -221,61 +235,456 @@ _KnownProperties = _TypedDict_(
     total=False,
 )
 
-class _Note_Entry(
-    entries.Queried[_State, typing.Literal["Note"], NoteProperty, NoteRow, _Note_Metrics, _Note_Checks],
-    entries.Read[_State, typing.Literal["Note"], NoteWhere, _Note_Names, typing.Literal["meaning"], _Note_Object],
-    entries.Written[_State, typing.Literal["Note"], _Note_Input, typing.Literal["meaning"]],
-): ...
+_ClassAndProperties = _TypeVar_("_ClassAndProperties", typing.Literal["Note"] | NoteProperty, bytes, int)
 
-_Page1_Selection = _TypeVar_("_Page1_Selection", typing.Literal["Note"] | NoteProperty, bytes, int)
-class _Page1(
-    entries.Schema[_KnownName, _MultiTenantName, _ReferenceName, _KnownVector, _KnownProperties, _KnownSelection],
-    entries.First[_Note_Entry[_State]], typing.Generic[_State],
-):
-    def __get_by_name__(
-        self, class_name: _Page1_Selection, properties: _Sequence_[_Page1_Selection] | _Page1_Selection,
-    ) -> None: ...
+class _Selections:
+    @_overload_
+    def __call__(
+        self, class_name: type[wv.Model], properties: list[object] | object = ..., **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, properties: checker.BuiltNames[_Computed_] | _Computed_, *, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: _ClassAndProperties,
+        properties: _Sequence_[_ClassAndProperties | dicts.Selected] | _ClassAndProperties | dicts.Selected
+        | None = ...,
+        **options: _Any_,
+    ) -> _NoResult_: ...
 
-class TypedClient(clients.CheckedClient[_RestT_co_]):
+class _Writes:
+    @_overload_
+    def __call__(
+        self, data_object: tables.NoDict, class_name: _KnownClass = ..., uuid: _Any_ = ...,
+        vector: dicts.Vectors[_KnownVector] | None = ..., *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, data_object: _Any_, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_,
+        __: _Unlisted_ = _COMPUTED_, ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, data_object: _Note_Input, class_name: typing.Literal["Note"], uuid: _Any_ = ...,
+        vector: dicts.Vectors[typing.Literal["meaning"]] | None = ..., *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, data_object: _KnownProperties, class_name: type[wv.Model], uuid: _Any_ = ...,
+        vector: dicts.Vectors[_KnownVector] | None = ..., *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, data_object: checker.ByChecker[_KnownProperties, _KnownProperties | checker.Either | checker.Or],
+        class_name: checker.UnknownClassOrWrongProperties, uuid: _Any_ = ...,
+        vector: dicts.Vectors[_KnownVector] | None = ..., *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, data_object: checker.BuiltDict[_Computed_], class_name: _Any_, uuid: _Any_ = ...,
+        vector: dicts.Vectors[_KnownVector] | None = ..., *args: _Any_, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, *args: _Any_, vector: checker.BuiltDict[_Computed_], _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
+
+class _Deletes:
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], where: NoteWhere, *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, where: checker.BuiltDict[_Computed_], *args: _Any_, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
+
+class _Updates:
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *args: _Any_, where: NoteWhere | None = ..., **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, *args: _Any_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *args: _Any_, where: checker.BuiltDict[_Computed_] | None, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
+
+class _Gets(typing.Generic[_State]):
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.GetBuilder: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], properties: checker.WrittenNames[NoteProperty] = ...,
+        **options: _Any_,
+    ) -> NoteGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough],
+        properties: _KnownSelection | None = None, **options: _Any_,
+    ) -> queries.UnknownClassOrProperty: ...
+    @_overload_
+    def __call__(
+        self, class_name: _MultiTenantName, properties: checker.BuiltNames[_Computed_] | _Computed_, *,
+        _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> queries.UncheckedGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, properties: checker.BuiltNames[_Computed_] | _Computed_, *, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.GetBuilder: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.GetBuilder: ...
+
+class _Aggregates(typing.Generic[_State]):
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AggregateBuilder: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, class_name: typing.Literal["Note"], **options: _Any_) -> NoteAggregate[_State]: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AggregateBuilder: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
+    ) -> queries.UnknownClassOrProperty: ...
+
+class _Objects:
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
+        *args: _Any_, **options: _Any_,
+    ) -> tables.JsonObject | None: ...
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: _Unlisted_ = ..., *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.JsonObject | None: ...
+    @_overload_
+    def __call__(self, *args: _Any_, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+    ) -> _Note_Object | None: ...
+    @_overload_
+    def __call__(
+        self, uuid: None = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+    ) -> dicts.Page[_Note_Object] | None: ...
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: checker.UnknownClassOrWrongProperties = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.JsonObject | None: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.JsonObject | None: ...
+
+class _Iterations:
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Iterator[tables.JsonObject]: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
+        properties: _Sequence_[_Note_Names] | None = ..., **options: _Any_,
+    ) -> tables.Iterator[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
+    ) -> tables.Iterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, where: checker.BuiltDict[_Computed_] | None, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Iterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, properties: checker.BuiltNames[_Computed_], _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Iterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, *args: checker.AnyArgument, **options: checker.AnyArgument,
+    ) -> tables.Iterator[tables.JsonObject]: ...
+
+class _Exports:
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Export[tables.JsonObject]: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
+        properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Literal["meaning"]] = ...,
+        **options: _Any_,
+    ) -> tables.Export[_Note_Object]: ...
+    @_overload_
+    def __call__(self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_) -> tables.Export[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, where: checker.BuiltDict[_Computed_] | None, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Export[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, properties: checker.BuiltNames[_Computed_], _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Export[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, *args: checker.AnyArgument, **options: checker.AnyArgument,
+    ) -> tables.Export[tables.JsonObject]: ...
+
+class _AsyncGets(typing.Generic[_State]):
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncGetBuilder: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], properties: checker.WrittenNames[NoteProperty] = ...,
+        **options: _Any_,
+    ) -> AsyncNoteGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough],
+        properties: _KnownSelection | None = None, **options: _Any_,
+    ) -> queries.UnknownClassOrProperty: ...
+    @_overload_
+    def __call__(
+        self, class_name: _MultiTenantName, properties: checker.BuiltNames[_Computed_] | _Computed_, *,
+        _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> queries.AsyncUncheckedGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, properties: checker.BuiltNames[_Computed_] | _Computed_, *, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncGetBuilder: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AsyncGetBuilder: ...
+
+class _AsyncAggregates(typing.Generic[_State]):
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncAggregateBuilder: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, class_name: typing.Literal["Note"], **options: _Any_) -> AsyncNoteAggregate[_State]: ...
+    @_overload_
+    def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AsyncAggregateBuilder: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
+    ) -> queries.UnknownClassOrProperty: ...
+
+class _AsyncObjects:
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
+        *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[tables.JsonObject | None]: ...
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: _Unlisted_ = ..., *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.Awaited[tables.JsonObject | None]: ...
+    @_overload_
+    def __call__(self, *args: _Any_, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[_Note_Object | None]: ...
+    @_overload_
+    def __call__(
+        self, uuid: None = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[dicts.Page[_Note_Object] | None]: ...
+    @_overload_
+    def __call__(
+        self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: checker.UnknownClassOrWrongProperties = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[tables.JsonObject | None]: ...
+    @_overload_
+    def __call__(
+        self, *args: checker.AnyArgument, **options: checker.AnyArgument,
+    ) -> tables.Awaited[tables.JsonObject | None]: ...
+
+class _AsyncIterations:
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncIterator[tables.JsonObject]: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
+        properties: _Sequence_[_Note_Names] | None = ..., **options: _Any_,
+    ) -> tables.AsyncIterator[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
+    ) -> tables.AsyncIterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, where: checker.BuiltDict[_Computed_] | None, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncIterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, properties: checker.BuiltNames[_Computed_], _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncIterator[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, *args: checker.AnyArgument, **options: checker.AnyArgument,
+    ) -> tables.AsyncIterator[tables.JsonObject]: ...
+
+class _AsyncExports:
+    @_overload_
+    def __call__(
+        self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
+        ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncExport[tables.JsonObject]: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
+        properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Literal["meaning"]] = ...,
+        **options: _Any_,
+    ) -> tables.AsyncExport[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
+    ) -> tables.AsyncExport[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, where: checker.BuiltDict[_Computed_] | None, _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncExport[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, class_name: str, *, properties: checker.BuiltNames[_Computed_], _: _Computed_ = _COMPUTED_,
+        __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: _Any_,
+    ) -> tables.AsyncExport[_Any_]: ...
+    @_overload_
+    def __call__(
+        self, *args: checker.AnyArgument, **options: checker.AnyArgument,
+    ) -> tables.AsyncExport[tables.JsonObject]: ...
+
+class TypedClient(resources.CheckedClient[_RestT_co_]):
     """`weaviate.Client`, whose calls are checked against the schema."""
-    backup: clients.CheckedBackup[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    cluster: clients.CheckedCluster[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    schema: clients.CheckedSchema[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    batch: clients.CheckedBatch[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    data_object: clients.CheckedDataObject[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    query: clients.CheckedQuery[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
+    backup: resources.CheckedBackup[_KnownName]
+    cluster: resources.CheckedCluster[_KnownName]
+    schema: resources.CheckedSchema[_KnownName]
+    batch: resources.CheckedBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
+    data_object: resources.CheckedDataObject[
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
+    ]
+    query: resources.CheckedQuery[
+        queries.TenantMissing, _Gets[queries.TenantMissing], _Aggregates[queries.TenantMissing], _Selections,
+    ]
     rest: _Rest_
     def __with_tenant__(self) -> TenantClient[_RestT_co_]: ...
     def __without_tenant__(self) -> TypedClient[_RestT_co_]: ...
 
 class TenantClient(TypedClient[_RestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
-    backup: clients.CheckedBackup[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    cluster: clients.CheckedCluster[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    schema: clients.CheckedSchema[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    batch: clients.CheckedBatch[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    data_object: clients.CheckedDataObject[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    query: clients.CheckedQuery[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-
-class AsyncTypedClient(clients.AsyncCheckedClient[_AsyncRestT_co_]):
-    """`weaviate.AsyncClient`, whose calls are checked against the schema."""
-    backup: clients.AsyncCheckedBackup[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    cluster: clients.AsyncCheckedCluster[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    schema: clients.AsyncCheckedSchema[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    batch: clients.AsyncCheckedBatch[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
-    data_object: clients.AsyncCheckedDataObject[
-        queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing],
+    batch: resources.ReadyBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
+    data_object: resources.ReadyDataObject[
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
     ]
-    query: clients.AsyncCheckedQuery[queries.TenantMissing, _ClassWithoutTenants, _Page1[queries.TenantMissing]]
+    query: resources.CheckedQuery[queries.Ready, _Gets[queries.Ready], _Aggregates[queries.Ready], _Selections]
+
+class AsyncTypedClient(resources.AsyncCheckedClient[_AsyncRestT_co_]):
+    """`weaviate.AsyncClient`, whose calls are checked against the schema."""
+    backup: resources.AsyncCheckedBackup[_KnownName]
+    cluster: resources.AsyncCheckedCluster[_KnownName]
+    schema: resources.AsyncCheckedSchema[_KnownName]
+    batch: resources.AsyncCheckedBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
+    data_object: resources.AsyncCheckedDataObject[
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
+    ]
+    query: resources.AsyncCheckedQuery[
+        queries.TenantMissing, _AsyncGets[queries.TenantMissing], _AsyncAggregates[queries.TenantMissing], _Selections,
+    ]
     rest: _AsyncRest_
     def __with_tenant__(self) -> AsyncTenantClient[_AsyncRestT_co_]: ...
     def __without_tenant__(self) -> AsyncTypedClient[_AsyncRestT_co_]: ...
 
 class AsyncTenantClient(AsyncTypedClient[_AsyncRestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
-    backup: clients.AsyncCheckedBackup[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    cluster: clients.AsyncCheckedCluster[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    schema: clients.AsyncCheckedSchema[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    batch: clients.AsyncCheckedBatch[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    data_object: clients.AsyncCheckedDataObject[queries.Ready, _KnownClass, _Page1[queries.Ready]]
-    query: clients.AsyncCheckedQuery[queries.Ready, _KnownClass, _Page1[queries.Ready]]
+    batch: resources.AsyncReadyBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
+    data_object: resources.AsyncReadyDataObject[
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
+    ]
+    query: resources.AsyncCheckedQuery[
+        queries.Ready, _AsyncGets[queries.Ready], _AsyncAggregates[queries.Ready], _Selections,
+    ]

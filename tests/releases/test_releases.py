@@ -107,6 +107,24 @@ def test_stubs_with_their_own_client_accept_right_calls_and_report_mistakes(chec
     assert {(error.file, error.line) for error in errors} == {(file, n) for file in files for n in mistakes}, errors
 
 
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
+def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, tmp_path):
+    pytest.importorskip(checker)
+    program, release = CHECKED_PROGRAM.read_text(), HERE / "0.7.0"
+    for mode, folder in ("plain", release), ("strict", release / "pages" / "strict"):
+        shutil.copy(folder / "library.pyi", tmp_path / f"{mode}_library.pyi")
+        shutil.copy(folder / "library.py", tmp_path / f"{mode}_library.py")
+        tmp_path.joinpath(f"{mode}.py").write_text(program.replace("from library ", f"from {mode}_library "))
+    files, lines = ("plain.py", "strict.py"), list(enumerate(program.splitlines(), 1))
+    mistakes = {(file, number) for file in files for number, line in lines if line.endswith("# mistake")}
+    of_results = {(file, number) for file in files for number, line in lines if "hit.titel" in line}
+
+    errors = [message for message in getattr(checkers, checker)(tmp_path, *files) if message.is_error]
+
+    assert of_results <= {(error.file, error.line) for error in errors} <= mistakes, errors
+
+
 @pytest.mark.filterwarnings("ignore")
 def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkeypatch, capsys, caplog):
     caplog.set_level(logging.WARNING, "weaviate")  # a page may change it, and the fixture resets it

@@ -6,7 +6,7 @@ import json
 import re
 import shutil
 import tomllib
-from collections import Counter
+from collections import Counter, defaultdict
 from pathlib import Path
 from typing import NamedTuple
 
@@ -32,7 +32,15 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
-MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "lenient.py", "rest_bodies.py", "pages.py")
+MARKED = (
+    "typed_client.py",
+    "everyday.py",
+    "computed.py",
+    "clauses.py",
+    "lenient.py",
+    "rest_bodies.py",
+    "many_classes.py",
+)
 """Programs in which a comment at the end of a line says who flags it.
 
 All checkers flag "# everywhere". mypy and basedpyright flag "# mistake", and the others may. Any other comment names
@@ -203,6 +211,19 @@ def test_errors_name_their_cause_and_fit_a_screen(run: Run) -> None:
 
 
 @pytest.mark.tools
+def test_a_write_without_a_tenant_has_a_short_message_that_names_the_tenant(run: Run) -> None:
+    lines = run.folder.joinpath("many_classes.py").read_text().splitlines()
+    start = next(number for number, line in enumerate(lines, 1) if "def writes_without_a_tenant" in line)
+    texts: dict[int, str] = defaultdict(str)
+    for item in run.everyday_messages:
+        if item.file == "many_classes.py" and item.line > start:
+            texts[item.line] += item.text
+
+    assert len(texts) >= 6
+    assert [text for text in texts.values() if "Tenant" not in text or len(text) > SCREEN / 2] == []
+
+
+@pytest.mark.tools
 def test_the_mistakes_of_a_service_are_found_and_only_the_listed_pieces_refused(run: Run) -> None:
     checker, files, messages = run.checker, run.service_files, run.service_messages
 
@@ -224,7 +245,7 @@ def test_no_resource_of_a_client_has_any_as_an_argument(tmp_path: Path) -> None:
     schema = DATA / "introspection" / "library.schema.json"
     codegen(["classes", "--client", f"--schema={schema}", f"--out={tmp_path / 'library.py'}"])
 
-    arguments = re.findall(r"clients\.\w+\[\s*(queries\..*)", tmp_path.joinpath("library.pyi").read_text())
+    arguments = re.findall(r"resources\.\w+\[([^:]*)", tmp_path.joinpath("library.pyi").read_text())
 
     assert len(arguments) >= 4
     assert [each for each in arguments if "Any" in each] == []

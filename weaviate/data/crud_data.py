@@ -314,7 +314,7 @@ class DataObject:
         read = partial(get_object, identity, name, node_name=node_name, consistency_level=level, tenant=tenant)
         return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
-    # Checkers can't tell that a `SelectsStored` is a class, so they doubt the implementations of `iterate` and `export`.
+    # Checkers can't tell that a `SelectsStored` is a class, so they doubt the code of `iterate` and `export`.
     @overload
     def iterate(
         self,

@@ -88,12 +88,18 @@ def check_module(
 
 
 def upgrade_note(out: Path) -> str | None:
-    """Return a note if the stub of a module is from a version that wrote the client's methods into it."""
+    """Return a note if the stub of a module is from an earlier version, and a new one would be better."""
     beside = out.with_suffix(".pyi")
-    if not _is_generated(beside) or "client_types" in (read_module(beside) or ""):
+    text = (read_module(beside) or "") if _is_generated(beside) else None
+    if text is None or "resources.CheckedClient" in text:
         return None
+    if "client_types" in text:
+        return (
+            f"note: {beside} is from version 0.7.0. With it, type checkers miss wrong names and dicts in calls by a "
+            "class name, and writes without a tenant. Generate it again."
+        )
     return (
-        f"note: {beside} is from before version 0.7.0. Generate it again for a much smaller stub that also works in ty "
+        f"note: {beside} is from before version 0.7.0. Generate it again for a smaller stub that also works in ty "
         "and pyrefly, and that gets the new arguments of each upgrade."
     )
 

@@ -75,7 +75,8 @@ class Tables:
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
         yield f"(class_name: str, {_COMPUTED_SELECTION}) -> _NoResult_"
         one = "_ClassAndProperties | dicts.Selected"
-        yield f"(class_name: _ClassAndProperties, properties: _Sequence_[{one}] | {one} | None = ..., {_OPTIONS}) -> _NoResult_"
+        properties = f"properties: _Sequence_[{one}] | {one} | None = ..."
+        yield f"(class_name: _ClassAndProperties, {properties}, {_OPTIONS}) -> _NoResult_"
 
     def _query(self, item: Class, kind: str) -> str:
         return f"{self._name(item, kind)}[{'_State' if item.multi_tenant else 'queries.Ready'}]"

@@ -230,7 +230,7 @@ def _selecting_values() -> list[Form]:
 
 
 def _selecting_itself(query: str, row: str) -> list[Form]:
-    """Return the forms of a clause that changes the rows by itself. `query` and `row` are the protocols that compute it."""
+    """Return the forms of a clause that changes the rows by itself. The protocols `query` and `row` compute them."""
     return [
         Form(f"checks.{query}[_Self]"),
         *_selecting(f"selections.{row}[selections.Result]", OTHERS),

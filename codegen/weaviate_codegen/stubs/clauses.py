@@ -71,7 +71,9 @@ def _typed_class(kind: str, methods: dict[str, Signature], checker: Checker) -> 
 
 def _typed_clauses(clauses: dict[str, Clause], methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
     for name, clause in clauses.items():
-        yield from overloads(list(_typed_overloads(methods[name], clause, checker)), checker)
+        yield from overloads(
+            list(_typed_overloads(methods[name], clause, checker)), checker, is_override=name not in SEARCHES
+        )
 
 
 def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Iterator[Signature]:
@@ -124,7 +126,7 @@ def _clauses_by_name(clauses: dict[str, Clause], methods: dict[str, Signature], 
         signatures = _overloads(methods[name], clause.forms, "Never", checker)
         if checker is Checker.MYPY:
             signatures = [each.replaced("_Self", "_Self | _Same") for each in signatures]
-        yield from overloads(signatures, checker)
+        yield from overloads(signatures, checker, is_override=name not in SEARCHES)
 
 
 def _overloads(method: Signature, forms: list[Form], typed: str, checker: Checker) -> list[Signature]:

@@ -56,7 +56,7 @@ _IMPORTS = {
     "weaviate.gql.searches": "HybridFusion",
     "weaviate.gql.selection": "Properties",
     "weaviate.types": "UUID ClassName JsonObject PydanticModel SequenceNotStr",
-    _TYPING: "checks dicts queries selections",
+    _TYPING: "checks dicts queries selections tables",
     f"{_TYPING}.for_{{checker}}": (
         "COMPUTED Additions AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker ClassNeedsTenant Computed Either "
         "NoResult NoTypo ObjectNeedsTenant Or Rough Unpacked Untyped Variable"
@@ -101,7 +101,7 @@ def _clauses(sources: Sources, checker: Checker) -> str:
 
 
 def _resources(sources: Sources, checker: Checker) -> str:
-    lines = [resources.VARIABLES.rstrip(), *resources.resource_classes(sources, checker)]
+    lines = [*resources.VARIABLES, *resources.resource_classes(sources, checker)]
     return _module("The clients and their resources. `tables.pyi` explains their methods.", lines, sources, checker)
 
 

@@ -31,6 +31,7 @@ class Resource(NamedTuple):
     parameters: str = "_KnownName"
 
 
+_PREFIXES = ("", "Async")
 _NAMES = "_KnownName, _Untenanted, _Reference"
 RESOURCES = {
     "Backup": Resource(("backup.backup", "aio.backup"), "Client.backup"),
@@ -63,17 +64,14 @@ _TABLES = {
 }
 """The type parameter through which a method gets its table."""
 
-VARIABLES = (
-    """\
-_State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
-_KnownName = TypeVar("_KnownName", bound=str)
-_Vector = TypeVar("_Vector", bound=str)
-"""
-    + "".join(
-        f'{name} = TypeVar("{name}")\n' for name in ("_Checks", "_Client", "_Reference", "_String", "_Untenanted")
-    )
-    + "".join(f'{name} = TypeVar("{name}", covariant=True)\n' for name in sorted({*_TABLES.values(), "_Selections"}))
-)
+_INVARIANT = ("_Checks", "_Client", "_Reference", "_String", "_Untenanted")
+_COVARIANT = sorted({*_TABLES.values(), "_Result", "_Selections"})
+VARIABLES = [
+    '_State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)',
+    *(f'{name} = TypeVar("{name}", bound=str)' for name in ("_KnownName", "_Vector")),
+    *(f'{name} = TypeVar("{name}")' for name in _INVARIANT),
+    *(f'{name} = TypeVar("{name}", covariant=True)' for name in _COVARIANT),
+]
 
 
 def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
@@ -86,61 +84,91 @@ def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
         title = f"AddTenantTo{_title(key).removeprefix('DataObject')}"
         checks[key] = _Callable(title, tenant_checks(definition, key, checker), checker)
         yield from checks[key].lines()
-    for prefix in "", "Async":
-        for name in RESOURCES:
-            yield from _resource(name, prefix, sources, checks, checker)
+    for name in RESOURCES:
+        yield from _resource(name, sources, checks, checker)
+    for prefix in _PREFIXES:
         yield from _client(prefix, sources, checker)
 
 
 @dataclass(frozen=True, slots=True)
 class _Callable:
-    """A class whose `__call__` has these overloads."""
+    """A class whose `__call__` has these overloads. If they return `_Result`, `result` is the type for that."""
 
     name: str
     signatures: Sequence[Signature]
     checker: Checker
+    result: str = "_Result"
 
     @property
-    def arguments(self) -> str:
-        """Its type arguments in brackets. pyright puts a class without any before the other members of a union."""
+    def parameters(self) -> str:
+        """Its type parameters in brackets. pyright puts a class without any before the other members of a union."""
         words = set(re.findall(r"\w+", " ".join(map(str, self.signatures))))
-        used = [name for name in ("_State", *_NAMES.split(", ")) if name in words]
+        used = [name for name in ("_State", *_NAMES.split(", "), "_Result") if name in words]
         used = used or ["_KnownName"] * (self.checker is Checker.PYRIGHT)
         return f"[{', '.join(used)}]" if used else ""
 
     def __str__(self) -> str:
-        return self.name + self.arguments
+        return self.name + self.parameters.replace("_Result", self.result)
 
     def lines(self) -> Iterator[str]:
-        yield f"\nclass {self.name}{f'(Generic{self.arguments})' if self.arguments else ''}:"
+        yield f"\nclass {self.name}{f'(Generic{self.parameters})' if self.parameters else ''}:"
         yield from overloads([replace(each, name="__call__") for each in self.signatures], self.checker)
 
 
-def _resource(
-    name: str, prefix: str, sources: Sources, checks: Mapping[str, _Callable], checker: Checker
-) -> Iterator[str]:
-    """Yield the signatures of a resource's methods, its class, and its class for a client that has a tenant."""
-    resource, writer = RESOURCES[name], Methods(name, prefix, checker)
-    definitions = sources.methods(resource.modules[bool(prefix)], f"{prefix}{name}")
-    methods = {f"{name}.{method}": writer.signatures(each) for method, each in definitions.items()}
-    joined = {
-        key: _Callable(prefix + _title(key), signatures, checker)
-        for key, signatures in methods.items()
+def _resource(name: str, sources: Sources, checks: Mapping[str, _Callable], checker: Checker) -> Iterator[str]:
+    """Yield the signatures of a resource's methods, and its classes for both clients."""
+    blocking, awaited = (_methods(name, prefix, sources, checker) for prefix in _PREFIXES)
+    pairs = {
+        key: _signatures(key, blocking[key], awaited[key], checker)
+        for key in blocking
         if key in _TABLES or key in checks
     }
-    for signature in joined.values():
+    for signature in {each.name: each for pair in pairs.values() for each in pair}.values():
         yield from signature.lines()
+    for index, (prefix, methods) in enumerate(zip(_PREFIXES, (blocking, awaited), strict=True)):
+        yield from _classes(name, prefix, methods, {key: pair[index] for key, pair in pairs.items()}, checks, checker)
 
-    checked = f"{prefix}Checked{name}"
-    yield "\n" + wrap(f"class {checked}({prefix}{name}, Generic[{resource.parameters}]):")
-    yield from _inner_resources(name, f"{prefix}Checked")
+
+def _methods(name: str, prefix: str, sources: Sources, checker: Checker) -> dict[str, list[Signature]]:
+    definitions = sources.methods(RESOURCES[name].modules[bool(prefix)], f"{prefix}{name}")
+    writer = Methods(name, prefix, checker)
+    return {f"{name}.{method}": writer.signatures(each) for method, each in definitions.items()}
+
+
+def _signatures(
+    key: str, blocking: list[Signature], awaited: list[Signature], checker: Checker
+) -> tuple[_Callable, _Callable]:
+    """Return the signature of a method for both clients. They share a class if `await` is the only difference."""
+    result, *other_results = {each.returns for each in blocking}
+    if other_results or awaited != [replace(each, is_async=True) for each in blocking]:
+        return _Callable(_title(key), blocking, checker), _Callable(f"Async{_title(key)}", awaited, checker)
+    shared = _Callable(_title(key), [replace(each, returns="_Result", is_async=False) for each in awaited], checker)
+    return replace(shared, result=result), replace(shared, result=f"tables.Awaited[{result}]")
+
+
+def _classes(
+    name: str,
+    prefix: str,
+    methods: Mapping[str, list[Signature]],
+    joined: Mapping[str, _Callable],
+    checks: Mapping[str, _Callable],
+    checker: Checker,
+) -> Iterator[str]:
+    """Yield the class of a resource, and its class for a client that has a tenant. `joined` methods are unions."""
+    checked, parameters = f"{prefix}Checked{name}", RESOURCES[name].parameters
+    yield "\n" + wrap(f"class {checked}({prefix}{name}, Generic[{parameters}]):")
+    body = list(_inner_resources(name, f"{prefix}Checked"))
     for key, signatures in methods.items():
-        yield from _union(key, joined[key], checks.get(key)) if key in joined else overloads(signatures, checker)
+        if key in joined:
+            body += _union(key, joined[key], checks.get(key))
+        else:
+            body += overloads(signatures, checker, is_override=True)
         if key == "Batch.configure":
-            yield from overloads([replace(each, name="__call__") for each in signatures], checker)
+            body += overloads([replace(each, name="__call__") for each in signatures], checker)
+    yield from body or ["    ..."]
 
     if needing := [key for key in joined if key in checks]:
-        yield "\n" + wrap(f"class {prefix}Ready{name}({checked}[{resource.parameters}]):")
+        yield "\n" + wrap(f"class {prefix}Ready{name}({checked}[{parameters}]):")
         yield from _inner_resources(name, f"{prefix}Ready")
         for key in needing:
             yield from _union(key, joined[key], None)
@@ -176,6 +204,5 @@ def _client(prefix: str, sources: Sources, checker: Checker) -> Iterator[str]:
     without_tenant = options.required_keyword("tenant", "str | None").on("queries.HasTypedClient[_Client]")
     yield f"\nclass {prefix}CheckedClient({prefix}Client[{rest}]):"
     yield f"    def __rest__(self, api: {rest}, /) -> {rest}: ..."
-    yield from overloads(
-        [with_tenant.typed("_Client"), without_tenant.typed("_Client"), options.without("tenant")], checker
-    )
+    forms = [with_tenant.typed("_Client"), without_tenant.typed("_Client"), options.without("tenant")]
+    yield from overloads(forms, checker, is_override=True)

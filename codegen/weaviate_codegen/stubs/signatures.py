@@ -128,17 +128,17 @@ class Signature:
         return f"{'async ' * self.is_async}def {self.name}({', '.join(parts)}) -> {self.returns}: ..."
 
 
-def overloads(signatures: Sequence[Signature], checker: Checker) -> Iterator[str]:
+def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override: bool = False) -> Iterator[str]:
     """Yield the lines of a method in a class.
 
-    Editors show the docstring of one overload at a time. Only the first has the examples and details, except that no
-    editor reads the stubs for mypy.
+    Editors show the docstring of one overload at a time. Only the first has the examples and details. No editor reads
+    the stubs for mypy, and pyright shows the docstring of the base class for an override.
     """
     distinct = dict.fromkeys(signatures)
     for index, signature in enumerate(distinct):
         if len(distinct) > 1:
             yield "    @overload"
-        if checker is Checker.MYPY or not signature.docstring:
+        if checker is Checker.MYPY or (checker is Checker.PYRIGHT and is_override):
             yield wrap(f"    {signature}")
             continue
         text = signature.docstring if index == 0 else signature.summary

@@ -25,7 +25,7 @@ def stub_of(schema, folder):
     return folder.joinpath("made.pyi").read_text()
 
 
-@pytest.mark.parametrize(("classes", "limit"), [(1, 30_000), (20, 200_000)])
+@pytest.mark.parametrize(("classes", "limit"), [(1, 40_000), (20, 300_000)])
 def test_a_stub_is_small(classes, limit, tmp_path):
     properties = [{"name": name, "dataType": [type_]} for name, type_ in TYPES.items()]
     schema = {"classes": [{"class": f"Article{number}", "properties": properties} for number in range(classes)]}
@@ -64,15 +64,22 @@ def test_wrapping_keeps_the_meaning(line):
     assert ast.dump(ast.parse(wrapped)) == ast.dump(ast.parse(line))
 
 
-def test_check_notes_what_regenerating_an_old_stub_brings(tmp_path, capsys):
+@pytest.mark.parametrize(
+    ("version", "note"), [("0.6.0", "is from before version 0.7.0"), ("0.7.0", "is from version 0.7.0. With it, type")]
+)
+def test_check_notes_what_regenerating_an_old_stub_brings(version, note, tmp_path, capsys):
     for name in "library.py", "library.pyi":
-        shutil.copy(TESTS / "releases" / "0.6.0" / name, tmp_path)
+        shutil.copy(TESTS / "releases" / version / name, tmp_path)
     command = ["classes", f"--schema={TESTS / 'releases' / 'library.schema.json'}", f"--out={tmp_path / 'library.py'}"]
 
     assert main([*command, "--check"]) == 0
-    assert "library.pyi is from before version 0.7.0" in capsys.readouterr().err
+    assert f"library.pyi {note}" in capsys.readouterr().err
     assert main(command) == main([*command, "--check"]) == 0
     assert "0.7.0" not in capsys.readouterr().err
+
+
+def test_the_stubs_of_the_package_are_small():
+    assert sum(path.stat().st_size for path in WEAVIATE.rglob("*.pyi")) < 600_000
 
 
 def generate_with(tmp_path, old, new):

@@ -224,6 +224,44 @@ def right_but_refused(client: Client) -> None:
     hit.body  # mistake
 
 
+def iterations_and_exports_have_vectors_and_times(client: Client, typed: TypedClient) -> None:
+    for ticket in client.data_object.iterate(Ticket, include=["vector"], properties=[Ticket.subject]):
+        print(ticket.subject, ticket.additional.vector, ticket.additional.creation_time)
+        ticket.body  # mistake
+    for article in typed.data_object.export(Article, vectors=True, properties=[Article.title]):
+        print(article.title, article.additional.vector, article.additional.last_update_time)
+        article.body  # mistake
+
+
+def a_search_gives_only_its_own_scores(client: Client, typed: TypedClient) -> None:
+    values = Article.additional
+    scored = typed.query.get(Article, [values.score, values.distance, values.certainty, Article.has_authors.on(Author)])
+    hybrid = scored.with_hybrid("a").do()[0]
+    assert_type(hybrid.additional.score, float)
+    assert_type(hybrid.additional.distance, float | None)
+    assert_type(hybrid.additional.certainty, float | None)
+    for author in hybrid.has_authors or []:
+        assert_type(author.additional.score, float | None)
+    grouped = scored.with_near_text("a").with_group_by([Article.title], 1, 1).do()[0]
+    assert_type(grouped.additional.score, float | None)
+    assert_type(grouped.additional.distance, float)
+    both = client.query.get(Ticket).with_bm25("a").with_group_by([Ticket.status], 1, 1)
+    first = both.with_additional([Ticket.additional.score, Ticket.additional.distance]).do()[0]
+    assert_type(first.additional.score, float | None)
+    assert_type(first.additional.distance, float | None)
+
+
+def one_variable_holds_different_searches(client: TypedClient, by_keywords: bool) -> list[Article]:
+    query = client.query.get(Article, [Article.title])
+    if by_keywords:
+        search = query.with_bm25("a")
+        hits = search.do()
+    else:
+        search = query.with_near_text("a")
+        hits = search.with_group_by([Article.title], 1, 1).do()
+    return hits + query.do()
+
+
 def the_ways_out(client: Client) -> None:
     fields: list[Selectable[Ticket]] = [Ticket.subject]
     fields.append(Ticket.body)

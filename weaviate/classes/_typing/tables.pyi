@@ -3,8 +3,8 @@
 A method for objects, such as `client.data_object.create`, is a union of up to three callables. A call must fit all:
 
 * The signature, `DataObjectCreate` in `generated/resources.pyi`, checks typed classes, enum values and all options.
-* `AddTenantToCreate`, in the same file, checks only that a multi-tenant class has its tenant. A client that has a tenant
-  lacks this member.
+* `AddTenantToCreate`, in the same file, checks only that a multi-tenant class has its tenant. A client with a
+  default tenant lacks this member.
 * The table, `_Writes` in the stub, has a row for each class. A row checks only what belongs to that class, and takes
   anything for the other parameters. So a new option needs no new stub.
 

@@ -418,78 +418,53 @@ class TypedGetClauses(
     def with_bm25(
         self: checks.SelectedSearchesKeywords[_Self], query: str, properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
-    ) -> _Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
-
-        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, the pages can repeat and skip objects.
-
-        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
-        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
-        as `id` and `score`, needs no request for the objects."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: _Unchecked, query: str, properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
-    ) -> _Unchecked:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    ) -> _Unchecked: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
-    ) -> _Self:
-        """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
         vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
-    ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
-
-        `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
-        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
-
-        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, pages beyond the first 100 results are short or overlap.
-
-        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
-        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
-        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
-    ) -> _Unchecked:
-        """Search by keywords and by vector together."""
+    ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
@@ -497,8 +472,7 @@ class TypedGetClauses(
         fusion_type: HybridFusion | dicts.FusionType | OtherText | Computed | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
-    ) -> _Unchecked:
-        """For a computed argument."""
+    ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -508,8 +482,7 @@ class TypedGetClauses(
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[_Name | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self:
-        """Search by keywords and by vector together."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -526,8 +499,7 @@ class TypedGetClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -544,8 +516,7 @@ class TypedGetClauses(
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -555,179 +526,142 @@ class TypedGetClauses(
         properties: Sequence[str | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | None = None, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: _Unchecked, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict],
-    ) -> _Unchecked:
-        """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
+    ) -> _Unchecked: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: Ordering[A] | AnySort | Sequence[_Dict | Ordering[A] | AnySort | dicts.ComputedSort | Untyped]
         | dicts.ComputedSort,
-    ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: ComputedDict[Computed] | ComputedDictsOr[Computed, Ordering[A] | AnySort],
-    ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
-    ) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders."""
+    ) -> _Self: ...
     @overload
-    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
-        """Sort by `Article.title.asc()`, or by a list of such orders."""
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self: ...
     @overload
-    def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked:
-        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    def with_ask(self: _Unchecked, content: Ask | AnyDict) -> _Unchecked: ...
     @overload
-    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
-        """Search for answers: `{"question": "..."}`."""
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed],
+    ) -> _Self: ...
     @overload
-    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
-        """Search for answers: `{"question": "..."}`."""
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self: ...
     @overload
-    def with_boost(self: _Unchecked, content: Boost | AnyDict) -> _Unchecked:
-        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
-
-        `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
-        are `filter`, `numericDecay` and `propertyValue`."""
+    def with_boost(self: _Unchecked, content: Boost | AnyDict) -> _Unchecked: ...
     @overload
     def with_boost(
         self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: ComputedDict[Computed],
-    ) -> _Self:
-        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    ) -> _Self: ...
     @overload
-    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self:
-        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.SelectedGroups[_Self], properties: Sequence[str | Filterable[A]], groups: int,
         objects_per_group: int,
-    ) -> _Self:
-        """Group the hits of a search by a property, and return the best hit of each group.
-
-        Select `Article.additional.group(...)` to read the other hits."""
+    ) -> _Self: ...
     @overload
     def with_group_by(
         self: _Unchecked, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int,
-    ) -> _Unchecked:
-        """Group the hits of a search by a property, and return the best hit of each group."""
+    ) -> _Unchecked: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
         groups: int, objects_per_group: int,
-    ) -> _Self:
-        """Group the hits of a search by a property, and return the best hit of each group."""
+    ) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object],
         properties: ComputedNamesOr[Computed, Filterable[A]], groups: int, objects_per_group: int,
-    ) -> _Self:
-        """Group the hits of a search by a property, and return the best hit of each group."""
+    ) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object],
         properties: Sequence[_Name | Filterable[A]] | Rough, groups: int, objects_per_group: int,
-    ) -> _Self:
-        """Group the hits of a search by a property, and return the best hit of each group."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: selections.SelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
         properties: Additions[selections.Tag, _Row, selections.Result],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
-
-        After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
-        default. The query then selects only the additional values, as in v3."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]: ...
     @overload
     def with_additional(
         self: selections.AsyncSelectedGet[A, _Vector, _Row, _Text, _State, _Checks],
         properties: Additions[selections.Tag, _Row, selections.Result],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]: ...
     @overload
-    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self: ...
     @overload
-    def with_additional(self: _Unchecked, properties: Any) -> _Unchecked:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    def with_additional(self: _Unchecked, properties: Any) -> _Unchecked: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: checks.AdditionalOf[A] | _Name | list[checks.AdditionalOf[A] | _Name]
         | dicts.AdditionalFields[_Object],
-    ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Sequence[checks.AdditionalOf[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
         _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object],
         properties: SequenceNotStr[str | checks.AdditionalOf[A]] | dicts.AdditionalFields[str],
-    ) -> _Self:
-        """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
-    ) -> _Self:
-        """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
-    ) -> _Unchecked:
-        """Send the objects to the class's generative module."""
+    ) -> _Unchecked: ...
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: dicts.Provider | OtherText | Computed | None = None, model: str | None = None,
         options: AnyDict | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Unchecked:
-        """For a computed argument."""
+    ) -> _Unchecked: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *, provider: _Provider | Rough | None = None,
         model: str | None = None, options: _Dict | None = None,
-    ) -> _Self:
-        """Send the objects to the class's generative module."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -736,8 +670,7 @@ class TypedGetClauses(
         provider: _Provider | Computed | None = None, model: str | None = None,
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -746,55 +679,41 @@ class TypedGetClauses(
         provider: _Provider | Computed | None = None, model: str | None = None,
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_rerank(
         self: checks.SelectedReranks[_Self], property: str | Filterable[A], query: str | None = None,
-    ) -> _Self:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+    ) -> _Self: ...
     @overload
-    def with_rerank(self: _Unchecked, property: str | Filterable[A], query: str | None = None) -> _Unchecked:
-        """Sort the results with the class's reranker module."""
+    def with_rerank(self: _Unchecked, property: str | Filterable[A], query: str | None = None) -> _Unchecked: ...
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Filterable[A] | Rough,
         query: str | None = None,
-    ) -> _Self:
-        """Sort the results with the class's reranker module."""
+    ) -> _Self: ...
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
         query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
-    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
-
-        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
-        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
-        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
         name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
-    ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
-    def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self:
-        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+    def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self: ...
     @overload
     def with_consistency_level(
         self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Self:
-        """For a computed argument."""
+    ) -> Self: ...
 
 class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     def __same__(self) -> Self: ...
@@ -808,41 +727,27 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
-    ) -> _Self:
-        """Search by keywords, in all text properties or in `properties`. "title^2" doubles the weight of a title.
-
-        `search_operator` sets how many of the words must match: `{"operator": "And"}` or
-        `{"operator": "Or", "minimumOrTokensMatch": 2}` (server 1.31 and later).
-
-        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, the pages can repeat and skip objects.
-
-        With a depth, a page usually takes one request for the ranking and one for its objects. So only the objects of
-        the page are transferred, reranked or used for generation. A query that selects only values of the ranking, such
-        as `id` and `score`, needs no request for the objects."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -852,19 +757,7 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
         fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self:
-        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
-
-        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
-        depth, pages beyond the first 100 results are short or overlap.
-
-        With a depth, a page usually takes one request for the ranking and one for its objects. So the search text is
-        embedded once for each page, and only the objects of the page are transferred, reranked or used for generation.
-        A query that selects only values of the ranking, such as `id` and `score`, needs no request for the objects.
-
-        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
-        `target` names the vector to search in, or a list of vectors, like `target_vectors`. Weaviate 1.24 does not have
-        `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -880,8 +773,7 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -898,8 +790,7 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SearchesKeywords[
@@ -909,115 +800,89 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         fusion_type: HybridFusion | _Fusion | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: Sequence[_Dict | dicts.ComputedSort | Untyped] | dicts.ComputedSort,
-    ) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts. Each call adds more sort keys."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object],
         content: ComputedDict[Computed] | ComputedDictsOr[Computed, Never],
-    ) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
+    ) -> _Self: ...
     @overload
     def with_sort(
         self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: SortWithComputedOrder[Computed],
-    ) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
+    ) -> _Self: ...
     @overload
-    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self:
-        """Sort by `{"path": ["title"], "order": "desc"}` or a list of such dicts."""
+    def with_sort(self: checks.Query[_Self, checks.TakesSort[_Dict], object], content: _Dict) -> _Self: ...
     @overload
-    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed]) -> _Self:
-        """Search for answers: `{"question": "..."}`. The class needs a question-answering module."""
+    def with_ask(
+        self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: ComputedDict[Computed],
+    ) -> _Self: ...
     @overload
-    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self:
-        """Search for answers: `{"question": "..."}`."""
+    def with_ask(self: checks.Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self: ...
     @overload
     def with_boost(
         self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: ComputedDict[Computed],
-    ) -> _Self:
-        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later).
-
-        `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
-        are `filter`, `numericDecay` and `propertyValue`."""
+    ) -> _Self: ...
     @overload
-    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self:
-        """Rank objects higher if they meet conditions, without filtering out any object (server 1.38.3 and later)."""
+    def with_boost(self: checks.Query[_Self, checks.TakesBoost[_Dict], object], content: _Dict) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name], groups: int,
         objects_per_group: int,
-    ) -> _Self:
-        """Group the results of a search by a property."""
+    ) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
         groups: int, objects_per_group: int,
-    ) -> _Self:
-        """Group the results of a search by a property."""
+    ) -> _Self: ...
     @overload
     def with_group_by(
         self: checks.Groups[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
         groups: int, objects_per_group: int,
-    ) -> _Self:
-        """Group the results of a search by a property."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: _Name | list[_Name] | dicts.AdditionalFields[_Object],
-    ) -> _Self:
-        """Select `_additional` properties.
-
-        Takes "id", `["id", "distance"]`, `{"classification": ["completed"]}`,
-        `({"rerank": ["score"]}, {"query": "..."})`, or `AdditionalProperties(uuid=True)`."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]], properties: Sequence[Never], *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
         _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object],
         properties: SequenceNotStr[str] | dicts.AdditionalFields[str],
-    ) -> _Self:
-        """Select `_additional` properties."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Rough | None = None,
         model: str | None = None, options: _Dict | None = None,
-    ) -> _Self:
-        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together.
-
-        `provider`, such as "openai", is used for this query instead of the generative module of the class (server 1.30
-        and later). `model` and `options`, such as `{"temperature": 0.2}`, are the provider's settings."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -1025,8 +890,7 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Computed | None = None,
         model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
@@ -1035,46 +899,32 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         provider: _Provider | Computed | None = None, model: str | None = None,
         options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: _Name | Rough, query: str | None = None,
-    ) -> _Self:
-        """Sort the results by how well a text property answers `query`. The class needs a reranker module.
-
-        `query` defaults to the text of the search. In that case, call `with_bm25`, `with_hybrid` or `with_near_text`
-        before this method. The score of each object is in `_additional`, as `{"rerank": [{"score": 0.9}]}`."""
+    ) -> _Self: ...
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
         query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]],
         name: _Name | Literal["boost", "mmr"] | Rough, value: Any,
-    ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
-
-        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
-        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
-        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
-    def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self:
-        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+    def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self: ...
     @overload
     def with_consistency_level(
         self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> Self:
-        """For a computed argument."""
+    ) -> Self: ...
 
 class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
     def __same__(self) -> Self: ...
@@ -1082,67 +932,47 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
     def with_bm25(
         self: _Unchecked, query: str, properties: Sequence[str | Filterable[A]] | None = None, *,
         search_operator: AnyDict | None = None, depth: int | None = None,
-    ) -> _Unchecked:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
-
-        `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
-        server to split the keywords into tokens. That usually takes one request for each tokenization that the searched
-        properties use.
-
-        With `depth`, the query aggregates only the objects that you get by paging through the same search."""
+    ) -> _Unchecked: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Filterable[A]] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
-    ) -> _Self:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Filterable[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Filterable[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
-    ) -> _Unchecked:
-        """Aggregate the results of a hybrid search, to get its total and facets.
-
-        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
-        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
-        objects.
-
-        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
-        the best results of the vector search. The default is 100 of each."""
+    ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed]],
-    ) -> _Unchecked:
-        """For a computed argument."""
+    ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1153,8 +983,7 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         properties: Sequence[_Name | Filterable[A]] | None = None, *,
         fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1171,8 +1000,7 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1189,8 +1017,7 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1200,46 +1027,34 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | _Fusion | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
-    def with_group_by_filter(self: _Unchecked, properties: Sequence[str | Filterable[A]]) -> _Unchecked:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
+    def with_group_by_filter(self: _Unchecked, properties: Sequence[str | Filterable[A]]) -> _Unchecked: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | Filterable[A]],
-    ) -> _Self:
-        """Return one row for each value of a property."""
+    ) -> _Self: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
         properties: ComputedNamesOr[Computed, Filterable[A]],
-    ) -> _Self:
-        """Return one row for each value of a property."""
+    ) -> _Self: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object],
         properties: Sequence[_Name | Filterable[A]] | Rough,
-    ) -> _Self:
-        """Return one row for each value of a property."""
+    ) -> _Self: ...
     @overload
-    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
-
-        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
-        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
-        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
-    ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
 
 class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
     def __same__(self) -> Self: ...
@@ -1248,38 +1063,26 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | None = None,
         depth: int | None = None,
-    ) -> _Self:
-        """Aggregate all objects that a keyword search finds, to get its total and facets. See `GetBuilder.with_bm25`.
-
-        The server's `Aggregate` has no bm25 argument, so `do` reads the class definition and sends the keywords as a
-        filter. It raises `QueryValueError` or `ServerTooOldError` if no filter matches the same objects as the search.
-
-        To build the filter with Weaviate 1.37 and later, `do` asks the server to split the keywords into tokens. That
-        usually takes one request for each tokenization that the searched properties use.
-
-        With `depth`, the query aggregates only the objects that you get by paging through the same search."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
         depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1289,15 +1092,7 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
         *, fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
-    ) -> _Self:
-        """Aggregate the results of a hybrid search, to get its total and facets. See `GetBuilder.with_hybrid`.
-
-        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
-        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
-        objects.
-
-        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
-        the best results of the vector search. The default is 100 of each."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1313,8 +1108,7 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1331,8 +1125,7 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
                 _Operator | BuiltDict[Computed],
             ]
         ],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.Query[
@@ -1342,35 +1135,25 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
         *, fusion_type: HybridFusion | _Fusion | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name],
-    ) -> _Self:
-        """Return one result for each value of a property. Select "groupedBy { value }" to see the value."""
+    ) -> _Self: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: ComputedNamesOr[Computed, Never],
-    ) -> _Self:
-        """Return one result for each value of a property."""
+    ) -> _Self: ...
     @overload
     def with_group_by_filter(
         self: checks.Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name] | Rough,
-    ) -> _Self:
-        """Return one result for each value of a property."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any,
-    ) -> _Self:
-        """Set any argument by its GraphQL name, such as an argument of a newer server: `with_argument("ef", 64)`.
-
-        The name and the value are checked against the generated tables of `Client(url, api=my_api)`, or against the
-        built-in tables. You can also pass the whole dict of a search whose own method takes no dict:
-        `with_argument("bm25", {"query": "tides", "fuzzy": True})`."""
+    ) -> _Self: ...
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
         value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> _Self:
-        """For a computed argument."""
+    ) -> _Self: ...

@@ -45,6 +45,7 @@ from weaviate.batch.settings import WeaviateErrorRetryConf
 from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
+from weaviate.classes._typing import tables
 from weaviate.classes._typing.for_mypy import BuiltDict
 from weaviate.classes._typing.for_mypy import BuiltNames
 from weaviate.classes._typing.for_mypy import ClassNeedsTenant
@@ -110,6 +111,7 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
@@ -516,52 +518,139 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     @overload
     def cancel_restore(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
 
-class BatchAddDataObject:
+class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
+    @overload
+    async def create(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
+        **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: dicts.Backend | Rough,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
+        **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
+    @overload
+    async def get_all(self, backend: Computed) -> list[BackupInfo]: ...
+    @overload
+    async def cancel(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
+    @overload
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel_restore(
+        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+
+class BatchAddDataObject(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
 
-class BatchAddReference(Generic[_KnownName, _Reference]):
+class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model] | Rough,
         from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: Computed, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
 class BatchImportObjects(Generic[_KnownName]):
     @overload
@@ -585,6 +674,32 @@ class BatchImportObjects(Generic[_KnownName]):
     @overload
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+
+class AsyncBatchImportObjects(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
@@ -615,28 +730,54 @@ class BatchUpdateObjects:
         **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
 
-class BatchDeleteObjects:
+class AsyncBatchUpdateObjects:
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def __call__(
+        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
+        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult: ...
+
+class BatchDeleteObjects(Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output | Rough = "minimal", dry_run: bool = False, tenant: str | None = None, *,
         all: bool = False, exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output | Rough = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
+    ) -> _Result: ...
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -671,17 +812,69 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None,
     ) -> Self: ...
-    add_data_object: BatchAddDataObject | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    add_reference: BatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
+    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    add_reference: BatchAddReference[_KnownName, _Reference, None] | AddTenantToBatchAddReference[_Untenanted]
     import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
     update_objects: BatchUpdateObjects | _Updates
-    delete_objects: BatchDeleteObjects | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+    delete_objects: (
+        BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+    )
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject | _Writes
-    add_reference: BatchAddReference[_KnownName, _Reference]
+    add_data_object: BatchAddDataObject[str] | _Writes
+    add_reference: BatchAddReference[_KnownName, _Reference, None]
     import_objects: BatchImportObjects[_KnownName]
-    delete_objects: BatchDeleteObjects | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+
+class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    add_reference: (
+        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToBatchAddReference[_Untenanted]
+    )
+    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    update_objects: AsyncBatchUpdateObjects | _Updates
+    delete_objects: (
+        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects[_Untenanted]
+        | _Deletes
+    )
+
+class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
+    import_objects: AsyncBatchImportObjects[_KnownName]
+    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     @overload
@@ -697,73 +890,87 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
         self, class_name: ClassName | None = None, *, output: Computed,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class ReferenceAdd(Generic[_KnownName, _Reference]):
+class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
+    @overload
+    async def get_nodes_status(
+        self, class_name: _KnownName | type[Model] | None | Rough = None, output: dicts.Output | None | Rough = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: Computed, output: str | None = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: ClassName | None = None, *, output: Computed,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+
+class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
         to_class_name: _KnownName | type[Model] | None | Rough = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
-class ReferenceDelete(Generic[_KnownName, _Reference]):
+class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
         to_class_name: _KnownName | type[Model] | None | Rough = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
-class ReferenceUpdate(Generic[_KnownName, _Reference]):
+class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
@@ -771,137 +978,147 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         from_class_name: _KnownName | type[Model] | None | Rough = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
-    delete: ReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
-    update: ReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, None] | AddTenantToReferenceAdd[_Untenanted]
+    delete: ReferenceDelete[_KnownName, _Reference, None] | AddTenantToReferenceDelete[_Untenanted]
+    update: ReferenceUpdate[_KnownName, _Reference, None] | AddTenantToReferenceUpdate[_Untenanted]
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference]
-    delete: ReferenceDelete[_KnownName, _Reference]
-    update: ReferenceUpdate[_KnownName, _Reference]
+    add: ReferenceAdd[_KnownName, _Reference, None]
+    delete: ReferenceDelete[_KnownName, _Reference, None]
+    update: ReferenceUpdate[_KnownName, _Reference, None]
 
-class DataObjectCreate:
+class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceAdd[_Untenanted]
+    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceDelete[_Untenanted]
+    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceUpdate[_Untenanted]
+
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
+    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
+    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
+
+class DataObjectCreate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> str: ...
+    ) -> _Result: ...
 
-class DataObjectUpdate:
+class DataObjectUpdate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
-class DataObjectReplace:
+class DataObjectReplace(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> None: ...
+    ) -> _Result: ...
 
 class DataObjectGetById:
     @overload
@@ -924,6 +1141,37 @@ class DataObjectGetById:
     ) -> NoResult: ...
     @overload
     def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> NoResult: ...
+
+class AsyncDataObjectGetById:
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> NoResult: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> NoResult: ...
+    @overload
+    async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
     ) -> A | None: ...
@@ -971,6 +1219,55 @@ class DataObjectGet:
     ) -> A | None: ...
     @overload
     def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> NoResult: ...
+
+class AsyncDataObjectGet:
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> NoResult: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult: ...
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> A | None: ...
+    @overload
+    async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
@@ -1044,6 +1341,67 @@ class DataObjectIterate:
         consistency_level: Computed,
     ) -> NoResult: ...
 
+class AsyncDataObjectIterate:
+    @overload
+    def __call__(
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None | Rough = None,
+    ) -> NoResult: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed,
+    ) -> NoResult: ...
+
 class DataObjectExport:
     @overload
     def __call__(
@@ -1105,53 +1463,114 @@ class DataObjectExport:
         progress: bool | None = None, consistency_level: Computed,
     ) -> NoResult: ...
 
-class DataObjectDelete(Generic[_KnownName]):
+class AsyncDataObjectExport:
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
+        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult: ...
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None: ...
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[selections.Result]: ...
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None: ...
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[selections.Result]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
+    ) -> NoResult: ...
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: Computed,
+    ) -> NoResult: ...
 
-class DataObjectExists(Generic[_KnownName]):
+class DataObjectDelete(Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
         consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> bool: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
-    ) -> bool: ...
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None,
-    ) -> bool: ...
+    ) -> _Result: ...
+
+class DataObjectExists(Generic[_KnownName, _Result]):
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+    ) -> _Result: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> _Result: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
+        tenant: str | None = None,
+    ) -> _Result: ...
 
 class CheckedDataObject(
     DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
-    update: DataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
-    replace: DataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
+    create: DataObjectCreate[str] | AddTenantToCreate[_Untenanted] | _Writes
+    update: DataObjectUpdate[None] | AddTenantToUpdate[_Untenanted] | _Writes
+    replace: DataObjectReplace[None] | AddTenantToReplace[_Untenanted] | _Writes
     get_by_id: DataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
     get: DataObjectGet | AddTenantToGet[_Untenanted] | _Objects
     iterate: DataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
     export: DataObjectExport | AddTenantToExport[_Untenanted] | _Exports
-    delete: DataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
-    exists: DataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
+    delete: DataObjectDelete[_KnownName, None] | AddTenantToDelete[_Untenanted]
+    exists: DataObjectExists[_KnownName, bool] | AddTenantToExists[_Untenanted]
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
@@ -1165,15 +1584,53 @@ class CheckedDataObject(
 
 class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate | _Writes
-    update: DataObjectUpdate | _Writes
-    replace: DataObjectReplace | _Writes
+    create: DataObjectCreate[str] | _Writes
+    update: DataObjectUpdate[None] | _Writes
+    replace: DataObjectReplace[None] | _Writes
     get_by_id: DataObjectGetById | _Objects
     get: DataObjectGet | _Objects
     iterate: DataObjectIterate | _Iterations
     export: DataObjectExport | _Exports
-    delete: DataObjectDelete[_KnownName]
-    exists: DataObjectExists[_KnownName]
+    delete: DataObjectDelete[_KnownName, None]
+    exists: DataObjectExists[_KnownName, bool]
+
+class AsyncCheckedDataObject(
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+):
+    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate[_Untenanted] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate[_Untenanted] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace[_Untenanted] | _Writes
+    get_by_id: AsyncDataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
+    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _Objects
+    iterate: AsyncDataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
+    export: AsyncDataObjectExport | AddTenantToExport[_Untenanted] | _Exports
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | AddTenantToDelete[_Untenanted]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | AddTenantToExists[_Untenanted]
+    @overload
+    async def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
+        class_name: _KnownName | type[Model] | Rough, uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+    @overload
+    async def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+
+class AsyncReadyDataObject(
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
+):
+    reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[tables.Awaited[str]] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
+    get_by_id: AsyncDataObjectGetById | _Objects
+    get: AsyncDataObjectGet | _Objects
+    iterate: AsyncDataObjectIterate | _Iterations
+    export: AsyncDataObjectExport | _Exports
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
 
 class QueryGet(Generic[_State]):
     @overload
@@ -1216,6 +1673,47 @@ class QueryGet(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
 
+class AsyncQueryGet(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithoutTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
+    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
+
 class QueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult: ...
@@ -1230,9 +1728,27 @@ class QueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
 
+class AsyncQueryAggregate(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str) -> NoResult: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
+    @overload
+    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
+
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: QueryGet[_State] | _Gets
     aggregate: QueryAggregate[_State] | _Aggregates
+
+class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
+    get: AsyncQueryGet[_State] | _Gets
+    aggregate: AsyncQueryAggregate[_State] | _Aggregates
 
 class CheckedProperty(Property, Generic[_KnownName]):
     @overload
@@ -1252,6 +1768,27 @@ class CheckedProperty(Property, Generic[_KnownName]):
     ) -> None: ...
     @overload
     def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
+
+class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: _KnownName | type[Model],
+        schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
+    ) -> None: ...
+    @overload
+    async def create(
+        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
+    ) -> None: ...
+    @overload
+    async def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
 
 class CheckedSchema(Schema, Generic[_KnownName]):
     property: CheckedProperty[_KnownName]
@@ -1342,855 +1879,6 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def update_class_tenants(self, class_name: _KnownName | type[Model] | Rough, tenants: Sequence[Tenant]) -> None: ...
     @overload
     def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None: ...
-
-class CheckedClient(Client[RestT_co]):
-    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
-    @overload
-    def with_options(
-        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
-    ) -> _Client: ...
-    @overload
-    def with_options(
-        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
-    ) -> _Client: ...
-    @overload
-    def with_options(
-        self, *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
-    ) -> Self: ...
-
-class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
-    @overload
-    async def create(
-        self, backup_id: str, backend: dicts.Backend | Rough,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse: ...
-    @overload
-    async def create(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse: ...
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse: ...
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse: ...
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse: ...
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse: ...
-    @overload
-    async def restore(
-        self, backup_id: str, backend: dicts.Backend | Rough,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse: ...
-    @overload
-    async def restore(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse: ...
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
-        **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse: ...
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse: ...
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse: ...
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse: ...
-    @overload
-    async def get_all(self, backend: dicts.Backend | Rough) -> list[BackupInfo]: ...
-    @overload
-    async def get_all(self, backend: Computed) -> list[BackupInfo]: ...
-    @overload
-    async def cancel(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
-    ) -> None: ...
-    @overload
-    async def cancel(self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation]) -> None: ...
-    @overload
-    async def cancel_restore(
-        self, backup_id: str, backend: dicts.Backend | Rough, **location: Unpack[ClosedBackupLocation],
-    ) -> None: ...
-    @overload
-    async def cancel_restore(
-        self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
-    ) -> None: ...
-
-class AsyncBatchAddDataObject:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str: ...
-
-class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model] | Rough,
-        from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough, to_object_uuid: UUID | Model,
-        to_object_class_name: _KnownName | type[Model] | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
-        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: Computed, tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncBatchImportObjects(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-
-class AsyncBatchUpdateObjects:
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult: ...
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
-        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult: ...
-    @overload
-    async def __call__(
-        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
-        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult: ...
-
-class AsyncBatchDeleteObjects:
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: dicts.Output | Rough = "minimal", dry_run: bool = False, tenant: str | None = None, *,
-        all: bool = False, exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output | Rough = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def __call__(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse: ...
-
-class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self: ...
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self: ...
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None | Rough = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self: ...
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self: ...
-    add_data_object: AsyncBatchAddDataObject | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
-    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    update_objects: AsyncBatchUpdateObjects | _Updates
-    delete_objects: AsyncBatchDeleteObjects | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
-
-class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: AsyncBatchAddDataObject | _Writes
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference]
-    import_objects: AsyncBatchImportObjects[_KnownName]
-    delete_objects: AsyncBatchDeleteObjects | _Deletes
-
-class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
-    @overload
-    async def get_nodes_status(
-        self, class_name: _KnownName | type[Model] | None | Rough = None, output: dicts.Output | None | Rough = None,
-    ) -> responses.ListOf[responses.NodeStatus]: ...
-    @overload
-    async def get_nodes_status(
-        self, class_name: Computed, output: str | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]: ...
-    @overload
-    async def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed,
-    ) -> responses.ListOf[responses.NodeStatus]: ...
-
-class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
-        to_class_name: _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None | Rough = None,
-        to_class_name: _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
-        to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: _KnownName | type[Model] | None | Rough = None,
-        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
-        to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
-    delete: AsyncReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
-    update: AsyncReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
-
-class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference]
-    delete: AsyncReferenceDelete[_KnownName, _Reference]
-    update: AsyncReferenceUpdate[_KnownName, _Reference]
-
-class AsyncDataObjectCreate:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> str: ...
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> str: ...
-
-class AsyncDataObjectUpdate:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncDataObjectReplace:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncDataObjectGetById:
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> NoResult: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
-        tenant: str | None = None,
-    ) -> A | None: ...
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> NoResult: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-    ) -> A | None: ...
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> NoResult: ...
-
-class AsyncDataObjectGet:
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> NoResult: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> A | None: ...
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None | Rough = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> list[A]: ...
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: dicts.Level | None | Rough = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> A | None: ...
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> list[A]: ...
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> NoResult: ...
-
-class AsyncDataObjectIterate:
-    @overload
-    def __call__(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> NoResult: ...
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncIterator[selections.Result]: ...
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncIterator[selections.Result]: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncIterator[A]: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncIterator[A]: ...
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None | Rough = None,
-    ) -> NoResult: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> AsyncIterator[A]: ...
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed,
-    ) -> NoResult: ...
-
-class AsyncDataObjectExport:
-    @overload
-    def __call__(
-        self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
-    ) -> NoResult: ...
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncExport[selections.Result]: ...
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncExport[selections.Result]: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncExport[A]: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> AsyncExport[A]: ...
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: dicts.Level | None | Rough = None,
-    ) -> NoResult: ...
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> AsyncExport[A]: ...
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed,
-    ) -> NoResult: ...
-
-class AsyncDataObjectDelete(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> None: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> None: ...
-
-class AsyncDataObjectExists(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
-    ) -> bool: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> bool: ...
-    @overload
-    async def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
-    ) -> bool: ...
-
-class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
-):
-    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate | AddTenantToCreate[_Untenanted] | _Writes
-    update: AsyncDataObjectUpdate | AddTenantToUpdate[_Untenanted] | _Writes
-    replace: AsyncDataObjectReplace | AddTenantToReplace[_Untenanted] | _Writes
-    get_by_id: AsyncDataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
-    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _Objects
-    iterate: AsyncDataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
-    export: AsyncDataObjectExport | AddTenantToExport[_Untenanted] | _Exports
-    delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
-    exists: AsyncDataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
-    @overload
-    async def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
-        class_name: _KnownName | type[Model] | Rough, uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation: ...
-    @overload
-    async def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation: ...
-
-class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
-):
-    reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate | _Writes
-    update: AsyncDataObjectUpdate | _Writes
-    replace: AsyncDataObjectReplace | _Writes
-    get_by_id: AsyncDataObjectGetById | _Objects
-    get: AsyncDataObjectGet | _Objects
-    iterate: AsyncDataObjectIterate | _Iterations
-    export: AsyncDataObjectExport | _Exports
-    delete: AsyncDataObjectDelete[_KnownName]
-    exists: AsyncDataObjectExists[_KnownName]
-
-class AsyncQueryGet(Generic[_State]):
-    @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
-    @overload
-    def __call__(
-        self,
-        class_name: selections.SelectsWithoutTenants[
-            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(
-        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
-        properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(
-        self,
-        class_name: selections.SelectsWithTenants[
-            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
-    @overload
-    def __call__(
-        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
-        properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-        properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
-    @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
-
-class AsyncQueryAggregate(Generic[_State]):
-    @overload
-    def __call__(self, class_name: str) -> NoResult: ...
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
-    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
-    @overload
-    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
-
-class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | _Gets
-    aggregate: AsyncQueryAggregate[_State] | _Aggregates
-
-class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
-    @overload
-    async def create(
-        self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
-    ) -> None: ...
-    @overload
-    async def create(
-        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
-    ) -> None: ...
-    @overload
-    async def create(
-        self, schema_class_name: _KnownName | type[Model],
-        schema_property: dicts.PropertyDefinition[_KnownName] | Either | Or,
-    ) -> None: ...
-    @overload
-    async def create(
-        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str],
-    ) -> None: ...
-    @overload
-    async def create(self, schema_class_name: ClassName, schema_property: BuiltDict[Computed]) -> None: ...
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     property: AsyncCheckedProperty[_KnownName]
@@ -2285,6 +1973,27 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def update_class_tenants(self, class_name: Computed, tenants: Sequence[Tenant]) -> None: ...
+
+class CheckedClient(Client[RestT_co]):
+    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
+    @overload
+    def with_options(
+        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self: ...
 
 class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
     def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...

@@ -38,6 +38,7 @@ from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
+from weaviate.classes._typing import tables
 from weaviate.classes._typing.for_others import NoResult
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
@@ -90,6 +91,7 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
@@ -351,13 +353,17 @@ class AddTenantToReferenceUpdate:
         """A multi-tenant class needs a tenant."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
+    ...
 
-class BatchAddDataObject:
+class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
+    ...
+
+class BatchAddDataObject(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
         `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
@@ -369,15 +375,15 @@ class BatchAddDataObject:
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Add an object to the batch and return its uuid."""
 
-class BatchAddReference:
+class BatchAddReference(Generic[_Result]):
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
@@ -386,6 +392,47 @@ class BatchAddReference:
 class BatchImportObjects:
     def __call__(
         self, objects: Objects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult:
+        """Import any number of objects with the settings of this batch. The result accounts for every row.
+
+        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+        error ends the import, for example because the server is down, `error.result` has the result so far.
+
+        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
+        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
+        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+        the properties, so that you can repeat an import without duplicates.
+        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
+        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
+        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+        `total`: the number of objects, for the progress bar.
+        `objects_per_minute`: overrides the setting of `configure` for this import.
+        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+        embedded.
+        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
+        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
+
+        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+        costs the same, but only rows that may have another spelling are looked up.
+
+        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+        more request makes the server decide whether the object exists."""
+
+class AsyncBatchImportObjects:
+    async def __call__(
+        self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
@@ -473,12 +520,61 @@ class BatchUpdateObjects:
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class BatchDeleteObjects:
+class AsyncBatchUpdateObjects:
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references.
+
+        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+        ends the update, `error.result` has the result so far.
+
+        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+        replaces the stored references.
+        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
+        `uuid`, `vector`, `options`: as in `import_objects`.
+        `upsert`: create the object of a row if it does not exist.
+        `dry_run`: change nothing, and return what would happen.
+        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+        string, so that the server computes a new vector. A second request then removes the property."""
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references."""
+    @overload
+    async def __call__(
+        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
+        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references."""
+
+class BatchDeleteObjects(Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
         By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
@@ -486,153 +582,172 @@ class BatchDeleteObjects:
         queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
 
         The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-        >>> where = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
-        >>> client.batch.delete_objects("Article", where)["results"]["successful"]
-        1"""
+        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     def __call__(
         self, class_name: str, where: Where | AnyDict | Condition[Any], output: str = "minimal", dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject | AddTenantToBatchAddDataObject | _Writes
+    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject | _Writes
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference | AddTenantToBatchAddReference
+    add_reference: BatchAddReference[None] | AddTenantToBatchAddReference
     """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects | AddTenantToBatchImportObjects
     """Import any number of objects with the settings of this batch."""
     update_objects: BatchUpdateObjects | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: BatchDeleteObjects | AddTenantToBatchDeleteObjects | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject | _Writes
+    add_data_object: BatchAddDataObject[str] | _Writes
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference
+    add_reference: BatchAddReference[None]
     """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+
+class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject | _Writes
+    """Add an object to the batch and return its uuid."""
+    add_reference: BatchAddReference[tables.Awaited[None]] | AddTenantToBatchAddReference
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects | AddTenantToBatchImportObjects
+    """Import any number of objects with the settings of this batch."""
+    update_objects: AsyncBatchUpdateObjects | _Updates
+    """Change some properties of any number of objects, and keep their other properties and references."""
+    delete_objects: (
+        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects | _Deletes
+    )
+    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+
+class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    """Add an object to the batch and return its uuid."""
+    add_reference: BatchAddReference[tables.Awaited[None]]
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects
+    """Import any number of objects with the settings of this batch."""
+    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
+    ...
 
-class ReferenceAdd:
+class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
+    ...
+
+class ReferenceAdd(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference.
+    ) -> _Result:
+        """Add a reference."""
 
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "properties": [{"name": "next", "dataType": ["Article"]}]})
-        >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
-        >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
-
-class ReferenceDelete:
+class ReferenceDelete(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Delete all references from the property to one target object. It is not an error if there are none."""
 
-class ReferenceUpdate:
+class ReferenceUpdate(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd | AddTenantToReferenceAdd
+    add: ReferenceAdd[None] | AddTenantToReferenceAdd
     """Add a reference."""
-    delete: ReferenceDelete | AddTenantToReferenceDelete
+    delete: ReferenceDelete[None] | AddTenantToReferenceDelete
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate | AddTenantToReferenceUpdate
+    update: ReferenceUpdate[None] | AddTenantToReferenceUpdate
     """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd
+    add: ReferenceAdd[None]
     """Add a reference."""
-    delete: ReferenceDelete
+    delete: ReferenceDelete[None]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate
+    update: ReferenceUpdate[None]
     """Replace all references of the property."""
 
-class DataObjectCreate:
+class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[tables.Awaited[None]] | AddTenantToReferenceAdd
+    """Add a reference."""
+    delete: ReferenceDelete[tables.Awaited[None]] | AddTenantToReferenceDelete
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate[tables.Awaited[None]] | AddTenantToReferenceUpdate
+    """Replace all references of the property."""
+
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[tables.Awaited[None]]
+    """Add a reference."""
+    delete: ReferenceDelete[tables.Awaited[None]]
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate[tables.Awaited[None]]
+    """Replace all references of the property."""
+
+class DataObjectCreate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
-        '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
+        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Create an object and return its uuid."""
 
-class DataObjectUpdate:
+class DataObjectUpdate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
         None removes a property. References in a dict are appended to the stored references. For an object of a typed
         class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
-        >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
-        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-        {'title': 'Currents', 'words': 3}"""
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Change some properties of an object."""
 
-class DataObjectReplace:
+class DataObjectReplace(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace an object. Properties and vectors that are not given are removed.
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
@@ -644,7 +759,7 @@ class DataObjectReplace:
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace an object."""
 
 class DataObjectGetById:
@@ -671,6 +786,24 @@ class DataObjectGetById:
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
+class AsyncDataObjectGetById:
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> A | None:
+        """Return the object with this uuid, or None if it does not exist.
+
+        If `class_name` is a typed class, the result is an instance of that class."""
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid, or None if it does not exist."""
+
 class DataObjectGet:
     @overload
     def __call__(
@@ -688,6 +821,38 @@ class DataObjectGet:
         If your key may read only one tenant, a page takes one request for each object."""
     @overload
     def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> list[A]:
+        """Return the object with this uuid."""
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
+        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid."""
+
+class AsyncDataObjectGet:
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> A | None:
+        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+
+        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+        [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object."""
+    @overload
+    async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
@@ -755,6 +920,61 @@ class DataObjectIterate:
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[A]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> NoResult:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+
+class AsyncDataObjectIterate:
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> AsyncIterator[selections.Result]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object."""
+    @overload
+    def __call__(
+        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> AsyncIterator[selections.Result]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> AsyncIterator[A]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
+    ) -> AsyncIterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
     def __call__(
@@ -838,564 +1058,6 @@ class DataObjectExport:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class DataObjectDelete:
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
-
-        Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
-        object raises `UnexpectedStatusCodeException`."""
-
-class DataObjectExists:
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-
-class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
-):
-    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate | AddTenantToCreate | _Writes
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate | AddTenantToUpdate | _Writes
-    """Change some properties of an object."""
-    replace: DataObjectReplace | AddTenantToReplace | _Writes
-    """Replace an object."""
-    get_by_id: DataObjectGetById | AddTenantToGetById | _Objects
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | AddTenantToGet | _Objects
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate | AddTenantToIterate | _Iterations
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport | AddTenantToExport | _Exports
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete | AddTenantToDelete
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists | AddTenantToExists
-    """Return True if the object exists on the server."""
-
-class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
-    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate | _Writes
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate | _Writes
-    """Change some properties of an object."""
-    replace: DataObjectReplace | _Writes
-    """Replace an object."""
-    get_by_id: DataObjectGetById | _Objects
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | _Objects
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate | _Iterations
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport | _Exports
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists
-    """Return True if the object exists on the server."""
-
-class QueryGet(Generic[_State]):
-    @overload
-    def __call__(
-        self,
-        class_name: selections.SelectsWithoutTenants[
-            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.query.get("Article", ["title"]).with_limit(2).build()
-        '{Get{Article(limit:2){title}}}'
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
-    @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
-        properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self,
-        class_name: selections.SelectsWithTenants[
-            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
-        properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-        properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-
-class QueryAggregate(Generic[_State]):
-    @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(
-        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
-    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-
-class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | _Gets
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: QueryAggregate[_State] | _Aggregates
-    """Create a query for metrics of a class: counts, means, most frequent values."""
-
-class CheckedProperty(Property, Generic[_KnownName]):
-
-class CheckedSchema(Schema, Generic[_KnownName]):
-    property: CheckedProperty[_KnownName]
-
-class CheckedClient(Client[RestT_co]):
-    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
-    @overload
-    def with_options(
-        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
-
-        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
-        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
-        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
-    @overload
-    def with_options(
-        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials."""
-    @overload
-    def with_options(
-        self, *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
-    ) -> Self:
-        """Return a copy with other settings that shares connections and credentials."""
-
-class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
-
-class AsyncBatchAddDataObject:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
-
-        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
-        be serialized raises here, and later changes to `data_object` have no effect.
-
-        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
-        then listed in `failed_objects` until you add it again."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid."""
-
-class AsyncBatchAddReference:
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it.
-
-        If an earlier request or callback failed, this call raises that error and does not add the reference. The
-        reference is then listed in `failed_references` until you add it again."""
-
-class AsyncBatchImportObjects:
-    async def __call__(
-        self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
-
-class AsyncBatchUpdateObjects:
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references.
-
-        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
-        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
-        ends the update, `error.result` has the result so far.
-
-        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
-        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
-        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
-        replaces the stored references.
-        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
-        `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the object of a row if it does not exist.
-        `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-
-        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
-        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
-        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
-        string, so that the server computes a new vector. A second request then removes the property."""
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
-        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
-    @overload
-    async def __call__(
-        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
-        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
-
-class AsyncBatchDeleteObjects:
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted.
-
-        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
-        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
-        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
-
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: Literal[True],
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    async def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: str = "minimal", dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: AsyncBatchAddDataObject | AddTenantToBatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid."""
-    add_reference: AsyncBatchAddReference | AddTenantToBatchAddReference
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects | AddTenantToBatchImportObjects
-    """Import any number of objects with the settings of this batch."""
-    update_objects: AsyncBatchUpdateObjects | _Updates
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: AsyncBatchDeleteObjects | AddTenantToBatchDeleteObjects | _Deletes
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: AsyncBatchAddDataObject | _Writes
-    """Add an object to the batch and return its uuid."""
-    add_reference: AsyncBatchAddReference
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: AsyncBatchDeleteObjects | _Deletes
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
-
-class AsyncReferenceAdd:
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-
-class AsyncReferenceDelete:
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-
-class AsyncReferenceUpdate:
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-
-class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd | AddTenantToReferenceAdd
-    """Add a reference."""
-    delete: AsyncReferenceDelete | AddTenantToReferenceDelete
-    """Delete all references from the property to one target object."""
-    update: AsyncReferenceUpdate | AddTenantToReferenceUpdate
-    """Replace all references of the property."""
-
-class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd
-    """Add a reference."""
-    delete: AsyncReferenceDelete
-    """Delete all references from the property to one target object."""
-    update: AsyncReferenceUpdate
-    """Replace all references of the property."""
-
-class AsyncDataObjectCreate:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
-
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid."""
-
-class AsyncDataObjectUpdate:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
-
-        None removes a property. References in a dict are appended to the stored references. For an object of a typed
-        class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object."""
-
-class AsyncDataObjectReplace:
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed.
-
-        If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
-        yourself are kept. Vectorizers compute their vectors again.
-
-        To keep your vectors, the call first reads the stored vectors and the class definition."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object."""
-
-class AsyncDataObjectGetById:
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
-
-        If `class_name` is a typed class, the result is an instance of that class."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
-
-class AsyncDataObjectGet:
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
-
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
-
-        If your key may read only one tenant, a page takes one request for each object."""
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
-
-class AsyncDataObjectIterate:
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
-
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
-
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
-
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-
 class AsyncDataObjectExport:
     @overload
     def __call__(
@@ -1461,32 +1123,76 @@ class AsyncDataObjectExport:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class AsyncDataObjectDelete:
-    async def __call__(
+class DataObjectDelete(Generic[_Result]):
+    def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
 
-class AsyncDataObjectExists:
-    async def __call__(
+class DataObjectExists(Generic[_Result]):
+    def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
-    ) -> bool:
+    ) -> _Result:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+
+class CheckedDataObject(
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+):
+    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[str] | AddTenantToCreate | _Writes
+    """Create an object and return its uuid."""
+    update: DataObjectUpdate[None] | AddTenantToUpdate | _Writes
+    """Change some properties of an object."""
+    replace: DataObjectReplace[None] | AddTenantToReplace | _Writes
+    """Replace an object."""
+    get_by_id: DataObjectGetById | AddTenantToGetById | _Objects
+    """Return the object with this uuid, or None if it does not exist."""
+    get: DataObjectGet | AddTenantToGet | _Objects
+    """Return the object with this uuid."""
+    iterate: DataObjectIterate | AddTenantToIterate | _Iterations
+    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    export: DataObjectExport | AddTenantToExport | _Exports
+    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    delete: DataObjectDelete[None] | AddTenantToDelete
+    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    exists: DataObjectExists[bool] | AddTenantToExists
+    """Return True if the object exists on the server."""
+
+class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
+    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[str] | _Writes
+    """Create an object and return its uuid."""
+    update: DataObjectUpdate[None] | _Writes
+    """Change some properties of an object."""
+    replace: DataObjectReplace[None] | _Writes
+    """Replace an object."""
+    get_by_id: DataObjectGetById | _Objects
+    """Return the object with this uuid, or None if it does not exist."""
+    get: DataObjectGet | _Objects
+    """Return the object with this uuid."""
+    iterate: DataObjectIterate | _Iterations
+    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    export: DataObjectExport | _Exports
+    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    delete: DataObjectDelete[None]
+    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    exists: DataObjectExists[bool]
+    """Return True if the object exists on the server."""
 
 class AsyncCheckedDataObject(
     AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate | AddTenantToCreate | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate | _Writes
     """Create an object and return its uuid."""
-    update: AsyncDataObjectUpdate | AddTenantToUpdate | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate | _Writes
     """Change some properties of an object."""
-    replace: AsyncDataObjectReplace | AddTenantToReplace | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace | _Writes
     """Replace an object."""
     get_by_id: AsyncDataObjectGetById | AddTenantToGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
@@ -1496,20 +1202,20 @@ class AsyncCheckedDataObject(
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport | AddTenantToExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete | AddTenantToDelete
+    delete: DataObjectDelete[tables.Awaited[None]] | AddTenantToDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists | AddTenantToExists
+    exists: DataObjectExists[tables.Awaited[bool]] | AddTenantToExists
     """Return True if the object exists on the server."""
 
 class AsyncReadyDataObject(
     AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | _Writes
     """Create an object and return its uuid."""
-    update: AsyncDataObjectUpdate | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
     """Change some properties of an object."""
-    replace: AsyncDataObjectReplace | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
     """Replace an object."""
     get_by_id: AsyncDataObjectGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
@@ -1519,10 +1225,67 @@ class AsyncReadyDataObject(
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete
+    delete: DataObjectDelete[tables.Awaited[None]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists
+    exists: DataObjectExists[tables.Awaited[bool]]
     """Return True if the object exists on the server."""
+
+class QueryGet(Generic[_State]):
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithoutTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.query.get("Article", ["title"]).with_limit(2).build()
+        '{Get{Article(limit:2){title}}}'
+
+        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+        objects. By default, it selects the uuid and all properties except references and blobs."""
+    @overload
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self,
+        class_name: selections.SelectsWithTenants[
+            A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+        properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
 
 class AsyncQueryGet(Generic[_State]):
     @overload
@@ -1576,6 +1339,24 @@ class AsyncQueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
+class QueryAggregate(Generic[_State]):
+    @overload
+    def __call__(self, class_name: str) -> NoResult:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
+    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(
+        self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
+    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+
 class AsyncQueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult:
@@ -1594,16 +1375,63 @@ class AsyncQueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
+    get: QueryGet[_State] | _Gets
+    """Create a query that returns the objects of a class, with the selected `properties`."""
+    aggregate: QueryAggregate[_State] | _Aggregates
+    """Create a query for metrics of a class: counts, means, most frequent values."""
+
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: AsyncQueryGet[_State] | _Gets
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: AsyncQueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
+class CheckedProperty(Property, Generic[_KnownName]):
+    ...
+
 class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
+    ...
+
+class CheckedSchema(Schema, Generic[_KnownName]):
+    property: CheckedProperty[_KnownName]
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     property: AsyncCheckedProperty[_KnownName]
+
+class CheckedClient(Client[RestT_co]):
+    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
+    @overload
+    def with_options(
+        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> _Client:
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
+        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
+        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
+        batch, which starts with the settings that this client got from `batch.configure`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.with_options(timeout=(1, 5)).timeout_config
+        (1, 5)"""
+    @overload
+    def with_options(
+        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> _Client:
+        """Return a copy with other settings that shares connections and credentials."""
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self:
+        """Return a copy with other settings that shares connections and credentials."""
 
 class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
     def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...

@@ -45,6 +45,7 @@ from weaviate.batch.settings import WeaviateErrorRetryConf
 from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
+from weaviate.classes._typing import tables
 from weaviate.classes._typing.for_pyright import BuiltDict
 from weaviate.classes._typing.for_pyright import BuiltNames
 from weaviate.classes._typing.for_pyright import COMPUTED
@@ -106,6 +107,7 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
@@ -472,126 +474,202 @@ class CheckedBackup(Backup, Generic[_KnownName]):
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
         **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users.
-
-        `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options."""
+    ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
+    ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
+    ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
+    ) -> responses.BackupCreateResponse: ...
     @overload
     def get_create_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
+    ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def get_create_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """For a computed argument."""
+    ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: dicts.Backend,
         include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist.
-
-        `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
-        Users and roles are only restored on request: see `RestoreOptions`."""
+    ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
+    ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
+    ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
         self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
+    ) -> responses.BackupRestoreResponse: ...
     @overload
     def get_restore_status(
         self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
+    ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     def get_restore_status(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """For a computed argument."""
+    ) -> responses.BackupRestoreStatusResponse: ...
     @overload
-    def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups.
-
-        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later."""
+    def get_all(self, backend: dicts.Backend) -> list[BackupInfo]: ...
     @overload
     def get_all(
         self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> list[BackupInfo]:
-        """For a computed argument."""
+    ) -> list[BackupInfo]: ...
     @overload
-    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
+    def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None: ...
     @overload
     def cancel(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
-    def cancel_restore(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
+    def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
     @overload
     def cancel_restore(
         self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
 
-class BatchAddDataObject(Generic[_KnownName]):
+class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
+    @overload
+    async def create(
+        self, backup_id: str, backend: dicts.Backend,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
+        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
+        **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def create(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
+        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+    ) -> responses.BackupCreateResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def get_create_status(
+        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupCreateStatusResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: dicts.Backend,
+        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
+        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
+        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def restore(
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
+    ) -> responses.BackupRestoreResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_restore_status(
+        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+    ) -> responses.BackupRestoreStatusResponse: ...
+    @overload
+    async def get_all(self, backend: dicts.Backend) -> list[BackupInfo]: ...
+    @overload
+    async def get_all(
+        self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> list[BackupInfo]: ...
+    @overload
+    async def cancel(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel(
+        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel_restore(
+        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+    @overload
+    async def cancel_restore(
+        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+    ) -> None: ...
+
+class BatchAddDataObject(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
         `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
@@ -603,30 +681,30 @@ class BatchAddDataObject(Generic[_KnownName]):
     def __call__(
         self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Add an object to the batch and return its uuid."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
+    ) -> _Result:
         """For a computed argument."""
 
-class BatchAddReference(Generic[_KnownName, _Reference]):
+class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Add a cross-reference to the batch. It is sent after the objects that were added before it.
 
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
@@ -637,14 +715,14 @@ class BatchAddReference(Generic[_KnownName, _Reference]):
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -652,7 +730,7 @@ class BatchAddReference(Generic[_KnownName, _Reference]):
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
 class BatchImportObjects(Generic[_KnownName]):
@@ -719,6 +797,70 @@ class BatchImportObjects(Generic[_KnownName]):
     ) -> ImportResult:
         """For a computed argument."""
 
+class AsyncBatchImportObjects(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult:
+        """Import any number of objects with the settings of this batch. The result accounts for every row.
+
+        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+        error ends the import, for example because the server is down, `error.result` has the result so far.
+
+        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
+        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
+        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+        the properties, so that you can repeat an import without duplicates.
+        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
+        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
+        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+        `total`: the number of objects, for the progress bar.
+        `objects_per_minute`: overrides the setting of `configure` for this import.
+        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+        embedded.
+        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
+        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+        "_source.embedding".
+
+        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+        costs the same, but only rows that may have another spelling are looked up.
+
+        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+        more request makes the server decide whether the object exists."""
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult:
+        """Import any number of objects with the settings of this batch."""
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult:
+        """Import any number of objects with the settings of this batch."""
+    @overload
+    async def __call__(
+        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult:
+        """For a computed argument."""
+
 class BatchUpdateObjects(Generic[_KnownName]):
     @overload
     def __call__(
@@ -768,12 +910,61 @@ class BatchUpdateObjects(Generic[_KnownName]):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class BatchDeleteObjects(Generic[_KnownName]):
+class AsyncBatchUpdateObjects(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references.
+
+        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+        ends the update, `error.result` has the result so far.
+
+        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+        replaces the stored references.
+        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
+        `uuid`, `vector`, `options`: as in `import_objects`.
+        `upsert`: create the object of a row if it does not exist.
+        `dry_run`: change nothing, and return what would happen.
+        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+        string, so that the server computes a new vector. A second request then removes the property."""
+    @overload
+    async def __call__(
+        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references."""
+    @overload
+    async def __call__(
+        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
+        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
+        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> UpdateResult:
+        """Change some properties of any number of objects, and keep their other properties and references."""
+
+class BatchDeleteObjects(Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
         By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
@@ -781,33 +972,26 @@ class BatchDeleteObjects(Generic[_KnownName]):
         queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
 
         The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-        >>> where = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
-        >>> client.batch.delete_objects("Article", where)["results"]["successful"]
-        1"""
+        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     def __call__(
         self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     def __call__(
         self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.BatchDeleteResponse:
+    ) -> _Result:
         """For a computed argument."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
@@ -818,26 +1002,7 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
         consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
+    ) -> Self: ...
     @overload
     def configure(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -846,8 +1011,7 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> Self:
-        """For a computed argument."""
+    ) -> Self: ...
     @overload
     def __call__(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -885,75 +1049,158 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         ___: Computed = COMPUTED,
     ) -> Self:
         """For a computed argument."""
-    add_data_object: BatchAddDataObject[_KnownName] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
+    add_reference: BatchAddReference[_KnownName, _Reference, None] | AddTenantToBatchAddReference[_Untenanted]
     """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
     """Import any number of objects with the settings of this batch."""
     update_objects: BatchUpdateObjects[_KnownName] | _Updates
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: BatchDeleteObjects[_KnownName] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+    delete_objects: (
+        BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+    )
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[_KnownName] | _Writes
+    add_data_object: BatchAddDataObject[str] | _Writes
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference]
+    add_reference: BatchAddReference[_KnownName, _Reference, None]
     """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects[_KnownName]
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[_KnownName] | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+
+class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self: ...
+    @overload
+    def configure(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
+        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None,
+    ) -> Self:
+        """Change the settings. Settings that are not given return to their defaults.
+
+        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
+        `create_objects` or `create_references`.
+        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
+        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
+        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
+        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
+        the server to restart.
+        `weaviate_error_retries`: the retry settings for single items that the server rejected.
+        `callback`: a function that is called with the server's results of each request. The default prints the first 10
+        rejected items.
+        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
+        initial size. The default is True, unless `batch_size` is None.
+        `num_workers`: the number of requests that are sent at the same time.
+        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
+        `max_bytes`: the maximum size of a request.
+        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
+        vectorizer."""
+    @overload
+    def __call__(
+        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
+        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
+        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
+        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
+        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self:
+        """For a computed argument."""
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+    """Add an object to the batch and return its uuid."""
+    add_reference: (
+        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToBatchAddReference[_Untenanted]
+    )
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    """Import any number of objects with the settings of this batch."""
+    update_objects: AsyncBatchUpdateObjects[_KnownName] | _Updates
+    """Change some properties of any number of objects, and keep their other properties and references."""
+    delete_objects: (
+        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects[_Untenanted]
+        | _Deletes
+    )
+    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+
+class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    """Add an object to the batch and return its uuid."""
+    add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
+    """Add a cross-reference to the batch."""
+    import_objects: AsyncBatchImportObjects[_KnownName]
+    """Import any number of objects with the settings of this batch."""
+    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     @overload
     def get_nodes_status(
         self, class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
-
-        `output` is "minimal" or "verbose". Servers 1.24 and later list shards only with "verbose".
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> [node["status"] for node in client.cluster.get_nodes_status()]
-        ['HEALTHY']"""
+    ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
         self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """For a computed argument."""
+    ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
         self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """For a computed argument."""
+    ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class ReferenceAdd(Generic[_KnownName, _Reference]):
+class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
+    @overload
+    async def get_nodes_status(
+        self, class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+    @overload
+    async def get_nodes_status(
+        self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> responses.ListOf[responses.NodeStatus]: ...
+
+class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> None:
-        """Add a reference.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "properties": [{"name": "next", "dataType": ["Article"]}]})
-        >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
-        >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
+    ) -> _Result:
+        """Add a reference."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -961,7 +1208,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -969,7 +1216,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -977,17 +1224,17 @@ class ReferenceAdd(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
-class ReferenceDelete(Generic[_KnownName, _Reference]):
+class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Delete all references from the property to one target object. It is not an error if there are none."""
     @overload
     def __call__(
@@ -995,7 +1242,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1003,7 +1250,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1011,7 +1258,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1019,17 +1266,17 @@ class ReferenceDelete(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
-class ReferenceUpdate(Generic[_KnownName, _Reference]):
+class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
     @overload
     def __call__(
@@ -1037,7 +1284,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1046,7 +1293,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1054,7 +1301,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1062,45 +1309,56 @@ class ReferenceUpdate(Generic[_KnownName, _Reference]):
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, None] | AddTenantToReferenceAdd[_Untenanted]
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
+    delete: ReferenceDelete[_KnownName, _Reference, None] | AddTenantToReferenceDelete[_Untenanted]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
+    update: ReferenceUpdate[_KnownName, _Reference, None] | AddTenantToReferenceUpdate[_Untenanted]
     """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference]
+    add: ReferenceAdd[_KnownName, _Reference, None]
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference]
+    delete: ReferenceDelete[_KnownName, _Reference, None]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference]
+    update: ReferenceUpdate[_KnownName, _Reference, None]
     """Replace all references of the property."""
 
-class DataObjectCreate(Generic[_KnownName]):
+class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceAdd[_Untenanted]
+    """Add a reference."""
+    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceDelete[_Untenanted]
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceUpdate[_Untenanted]
+    """Replace all references of the property."""
+
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
+    """Add a reference."""
+    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
+    """Delete all references from the property to one target object."""
+    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
+    """Replace all references of the property."""
+
+class DataObjectCreate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
-        '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
+        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> str:
+    ) -> _Result:
         """Create an object and return its uuid."""
     @overload
     def __call__(
@@ -1108,46 +1366,39 @@ class DataObjectCreate(Generic[_KnownName]):
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
+    ) -> _Result:
         """For a computed argument."""
 
-class DataObjectUpdate(Generic[_KnownName]):
+class DataObjectUpdate(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
         None removes a property. References in a dict are appended to the stored references. For an object of a typed
         class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
-        >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
-        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-        {'title': 'Currents', 'words': 3}"""
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Change some properties of an object."""
     @overload
     def __call__(
@@ -1155,29 +1406,29 @@ class DataObjectUpdate(Generic[_KnownName]):
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
-class DataObjectReplace(Generic[_KnownName]):
+class DataObjectReplace(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace an object. Properties and vectors that are not given are removed.
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
@@ -1188,7 +1439,7 @@ class DataObjectReplace(Generic[_KnownName]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Replace an object."""
     @overload
     def __call__(
@@ -1196,21 +1447,21 @@ class DataObjectReplace(Generic[_KnownName]):
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
 class DataObjectGetById(Generic[_KnownName]):
@@ -1238,6 +1489,38 @@ class DataObjectGetById(Generic[_KnownName]):
         """Return the object with this uuid, or None if it does not exist."""
     @overload
     def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> A | None:
+        """For a computed argument."""
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> NoResult:
+        """For a computed argument."""
+
+class AsyncDataObjectGetById(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        tenant: str | None = None,
+    ) -> A | None:
+        """Return the object with this uuid, or None if it does not exist.
+
+        If `class_name` is a typed class, the result is an instance of that class."""
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid, or None if it does not exist."""
+    @overload
+    async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
@@ -1292,6 +1575,62 @@ class DataObjectGet(Generic[_KnownName]):
         """For a computed argument."""
     @overload
     def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> list[A]:
+        """For a computed argument."""
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> NoResult:
+        """For a computed argument."""
+
+class AsyncDataObjectGet(Generic[_KnownName]):
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> A | None:
+        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+
+        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+        [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object."""
+    @overload
+    async def __call__(
+        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> list[A]:
+        """Return the object with this uuid."""
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
+        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
+        tenant: str | None = None,
+    ) -> NoResult:
+        """Return the object with this uuid."""
+    @overload
+    async def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
+        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> A | None:
+        """For a computed argument."""
+    @overload
+    async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
@@ -1377,6 +1716,79 @@ class DataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> Iterator[A]:
+        """For a computed argument."""
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> NoResult:
+        """For a computed argument."""
+
+class AsyncDataObjectIterate(Generic[_KnownName]):
+    @overload
+    def __call__(
+        self,
+        class_name: type[selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result]], *,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None = None,
+    ) -> AsyncIterator[selections.Result]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object."""
+    @overload
+    def __call__(
+        self,
+        class_name: type[selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result]], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None = None,
+    ) -> AsyncIterator[selections.Result]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None = None,
+    ) -> AsyncIterator[A]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: type[A], *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
+        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None = None,
+    ) -> AsyncIterator[A]:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: dicts.Level | None = None,
+    ) -> NoResult:
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    @overload
+    def __call__(
+        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> AsyncIterator[A]:
         """For a computed argument."""
     @overload
     def __call__(
@@ -1480,1309 +1892,6 @@ class DataObjectExport(Generic[_KnownName]):
     ) -> NoResult:
         """For a computed argument."""
 
-class DataObjectDelete(Generic[_KnownName]):
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
-
-        Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
-        object raises `UnexpectedStatusCodeException`."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class DataObjectExists(Generic[_KnownName]):
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> bool:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> bool:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> bool:
-        """For a computed argument."""
-
-class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
-):
-    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[_KnownName] | AddTenantToCreate[_Untenanted] | _Writes
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[_KnownName] | AddTenantToUpdate[_Untenanted] | _Writes
-    """Change some properties of an object."""
-    replace: DataObjectReplace[_KnownName] | AddTenantToReplace[_Untenanted] | _Writes
-    """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
-    """Return True if the object exists on the server."""
-    @overload
-    def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
-
-        Nothing is stored. The server reports an object without a uuid as invalid."""
-    @overload
-    def validate(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> responses.Validation:
-        """For a computed argument."""
-
-class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
-    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[_KnownName] | _Writes
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[_KnownName] | _Writes
-    """Change some properties of an object."""
-    replace: DataObjectReplace[_KnownName] | _Writes
-    """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | _Objects
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | _Objects
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | _Iterations
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | _Exports
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName]
-    """Return True if the object exists on the server."""
-
-class QueryGet(Generic[_State]):
-    @overload
-    def __call__(
-        self,
-        class_name: type[
-            selections.SelectsWithoutTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.query.get("Article", ["title"]).with_limit(2).build()
-        '{Get{Article(limit:2){title}}}'
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
-    @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: type[selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result]],
-        properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self,
-        class_name: type[
-            selections.SelectsWithTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
-        ],
-        properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: type[selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result]],
-        properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
-        properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(
-        self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
-        properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-    @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
-
-class QueryAggregate(Generic[_State]):
-    @overload
-    def __call__(
-        self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
-    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(
-        self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
-    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
-    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-
-class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | _Gets | _Selections
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: QueryAggregate[_State] | _Aggregates
-    """Create a query for metrics of a class: counts, means, most frequent values."""
-
-class CheckedProperty(Property, Generic[_KnownName]):
-    @overload
-    def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
-
-        `schema_property` is a dict, the path of a JSON file, or a URL.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article"})
-        >>> client.schema.property.create("Article", {"name": "title", "dataType": ["text"]})"""
-    @overload
-    def create(
-        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
-    ) -> None:
-        """Add a property to a class."""
-    @overload
-    def create(
-        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def create(
-        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class CheckedSchema(Schema, Generic[_KnownName]):
-    property: CheckedProperty[_KnownName]
-    @overload
-    def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them.
-
-        If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
-        Repeat the call to add it."""
-    @overload
-    def create(self, schema: ComputedDict[Computed]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
-    @overload
-    def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are.
-
-        Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
-        and the error names the cross-reference. To add it, create the other class and repeat the call.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]})
-        >>> client.schema.exists("Article")
-        True"""
-    @overload
-    def create_class(self, schema_class: ComputedDict[Computed]) -> None:
-        """Create one class."""
-    @overload
-    def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class."""
-    @overload
-    def delete_class(self, class_name: _KnownName | type[Model]) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist.
-
-        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing."""
-    @overload
-    def delete_class(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article"})
-        >>> client.schema.update_config("Article", {"vectorIndexConfig": {"ef": 100}})
-        >>> client.schema.get("Article")["vectorIndexConfig"]["ef"]
-        100"""
-    @overload
-    def update_config(self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName]) -> None:
-        """Change settings of a class."""
-    @overload
-    def update_config(
-        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def update_config(
-        self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def get(self, class_name: None = None) -> responses.Schema:
-        """Return the definition of a class, or the whole schema.
-
-        Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
-    @overload
-    def get(self, class_name: _KnownName | type[Model]) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
-    @overload
-    def get(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.Class:
-        """For a computed argument."""
-    @overload
-    def get_class_shards(
-        self, class_name: _KnownName | type[Model],
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
-    @overload
-    def get_class_shards(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """For a computed argument."""
-    @overload
-    def update_class_shard(
-        self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
-
-        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
-        shard."""
-    @overload
-    def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> JsonObject | list[JsonObject]:
-        """For a computed argument."""
-    @overload
-    def update_class_shard(
-        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> JsonObject | list[JsonObject]:
-        """For a computed argument."""
-    @overload
-    def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article", "multiTenancyConfig": {"enabled": True}})
-        >>> client.schema.add_class_tenants("Article", [weaviate.Tenant("reader")])
-        >>> client.schema.get_class_tenants("Article")
-        [Tenant(name='reader', activity_status=<TenantActivityStatus.HOT: 'HOT'>)]"""
-    @overload
-    def add_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored.
-
-        `class_name` can be an alias only if `apply` made that alias. Any other alias raises an error."""
-    @overload
-    def remove_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
-        """Return the tenants of a class."""
-    @overload
-    def get_class_tenants(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> list[Tenant]:
-        """For a computed argument."""
-    @overload
-    def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
-    @overload
-    def get_class_tenant(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> Tenant | None:
-        """For a computed argument."""
-    @overload
-    def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
-    @overload
-    def tenant_exists(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> bool:
-        """For a computed argument."""
-    @overload
-    def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
-    @overload
-    def update_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class CheckedClient(Client[RestT_co]):
-    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
-    @overload
-    def with_options(
-        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
-
-        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
-        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
-        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
-    @overload
-    def with_options(
-        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials."""
-    @overload
-    def with_options(
-        self, *, timeout: TimeoutConfig | None = None,
-        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
-    ) -> Self:
-        """Return a copy with other settings that shares connections and credentials."""
-
-class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
-    @overload
-    async def create(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, *, include_users: Sequence[str] | str | None = None,
-        **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """Start a backup and return its status. By default it has all classes and all database users.
-
-        `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
-    @overload
-    async def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
-    ) -> responses.BackupCreateResponse:
-        """For a computed argument."""
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """Return the status of a backup."""
-    @overload
-    async def get_create_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupCreateStatusResponse:
-        """For a computed argument."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: dicts.Backend,
-        include_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        exclude_classes: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        wait_for_completion: bool = False, **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """Start to restore a backup and return the status. The restored classes must not exist.
-
-        `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
-        Users and roles are only restored on request: see `RestoreOptions`."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
-        exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
-    @overload
-    async def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
-    ) -> responses.BackupRestoreResponse:
-        """For a computed argument."""
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """Return the status of a restore."""
-    @overload
-    async def get_restore_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> responses.BackupRestoreStatusResponse:
-        """For a computed argument."""
-    @overload
-    async def get_all(self, backend: dicts.Backend) -> list[BackupInfo]:
-        """Return all backups in a storage backend, oldest first, including running and failed backups.
-
-        Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later."""
-    @overload
-    async def get_all(
-        self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> list[BackupInfo]:
-        """For a computed argument."""
-    @overload
-    async def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None:
-        """Cancel a running backup. The server returns an error if the backup is already complete."""
-    @overload
-    async def cancel(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def cancel_restore(
-        self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation],
-    ) -> None:
-        """Stop a restore that is running (server 1.36 and later)."""
-    @overload
-    async def cancel_restore(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncBatchAddDataObject(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
-
-        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
-        be serialized raises here, and later changes to `data_object` have no effect.
-
-        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
-        then listed in `failed_objects` until you add it again."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> str:
-        """Add an object to the batch and return its uuid."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
-        """For a computed argument."""
-
-class AsyncBatchAddReference(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
-        from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
-    ) -> None:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it.
-
-        If an earlier request or callback failed, this call raises that error and does not add the reference. The
-        reference is then listed in `failed_references` until you add it again."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
-        to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncBatchImportObjects(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
-        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
-    @overload
-    async def __call__(
-        self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """For a computed argument."""
-
-class AsyncBatchUpdateObjects(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references.
-
-        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
-        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
-        ends the update, `error.result` has the result so far.
-
-        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
-        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
-        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
-        replaces the stored references.
-        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
-        `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the object of a row if it does not exist.
-        `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-
-        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
-        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
-        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
-        string, so that the server computes a new vector. A second request then removes the property."""
-    @overload
-    async def __call__(
-        self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
-        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
-    @overload
-    async def __call__(
-        self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
-        where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
-
-class AsyncBatchDeleteObjects(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted.
-
-        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
-        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
-        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
-
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
-    @overload
-    async def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: Literal[True],
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    async def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> responses.BatchDeleteResponse:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    async def __call__(
-        self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.BatchDeleteResponse:
-        """For a computed argument."""
-
-class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def configure(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> Self:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1,
-        consistency_level: dicts.Level | None = None, *, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None,
-    ) -> Self:
-        """Change the settings. Settings that are not given return to their defaults.
-
-        `batch_size`: the number of items in a request. With None, nothing is sent until you call `flush`,
-        `create_objects` or `create_references`.
-        `creation_time`: the number of seconds that a request may take if `dynamic` is True.
-        `timeout_retries`: the number of retries after a timeout. The wait grows with each retry.
-        `connection_error_retries`: the number of retries after a connection error, and after statuses such as 429 and
-        503. Unless you set this argument, a batch that has reached its server before also waits up to three minutes for
-        the server to restart.
-        `weaviate_error_retries`: the retry settings for single items that the server rejected.
-        `callback`: a function that is called with the server's results of each request. The default prints the first 10
-        rejected items.
-        `dynamic`: adapt the number of items in a request to the speed of the server. `batch_size` is then only the
-        initial size. The default is True, unless `batch_size` is None.
-        `num_workers`: the number of requests that are sent at the same time.
-        `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
-        `max_bytes`: the maximum size of a request.
-        `objects_per_minute`: the maximum number of objects to send per minute, to stay within the rate limit of a
-        vectorizer."""
-    @overload
-    def __call__(
-        self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
-        connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
-        callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
-        consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> Self:
-        """For a computed argument."""
-    add_data_object: AsyncBatchAddDataObject[_KnownName] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    """Add an object to the batch and return its uuid."""
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference] | AddTenantToBatchAddReference[_Untenanted]
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    """Import any number of objects with the settings of this batch."""
-    update_objects: AsyncBatchUpdateObjects[_KnownName] | _Updates
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: AsyncBatchDeleteObjects[_KnownName] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: AsyncBatchAddDataObject[_KnownName] | _Writes
-    """Add an object to the batch and return its uuid."""
-    add_reference: AsyncBatchAddReference[_KnownName, _Reference]
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: AsyncBatchDeleteObjects[_KnownName] | _Deletes
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
-    @overload
-    async def get_nodes_status(
-        self, class_name: _KnownName | type[Model] | None = None, output: dicts.Output | None = None,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
-
-        `output` is "minimal" or "verbose". Servers 1.24 and later list shards only with "verbose"."""
-    @overload
-    async def get_nodes_status(
-        self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """For a computed argument."""
-    @overload
-    async def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.NodeStatus]:
-        """For a computed argument."""
-
-class AsyncReferenceAdd(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Add a reference."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncReferenceDelete(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> None:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncReferenceUpdate(Generic[_KnownName, _Reference]):
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
-        to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
-        from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
-        to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference] | AddTenantToReferenceAdd[_Untenanted]
-    """Add a reference."""
-    delete: AsyncReferenceDelete[_KnownName, _Reference] | AddTenantToReferenceDelete[_Untenanted]
-    """Delete all references from the property to one target object."""
-    update: AsyncReferenceUpdate[_KnownName, _Reference] | AddTenantToReferenceUpdate[_Untenanted]
-    """Replace all references of the property."""
-
-class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: AsyncReferenceAdd[_KnownName, _Reference]
-    """Add a reference."""
-    delete: AsyncReferenceDelete[_KnownName, _Reference]
-    """Delete all references from the property to one target object."""
-    update: AsyncReferenceUpdate[_KnownName, _Reference]
-    """Replace all references of the property."""
-
-class AsyncDataObjectCreate(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
-
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> str:
-        """Create an object and return its uuid."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> str:
-        """For a computed argument."""
-
-class AsyncDataObjectUpdate(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
-
-        None removes a property. References in a dict are appended to the stored references. For an object of a typed
-        class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Change some properties of an object."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncDataObjectReplace(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed.
-
-        If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
-        yourself are kept. Vectorizers compute their vectors again.
-
-        To keep your vectors, the call first reads the stored vectors and the class definition."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
-        vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
-        """Replace an object."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
-
-class AsyncDataObjectGetById(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
-
-        If `class_name` is a typed class, the result is an instance of that class."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed argument."""
-
-class AsyncDataObjectGet(Generic[_KnownName]):
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
-
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
-
-        If your key may read only one tenant, a page takes one request for each object."""
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed argument."""
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> list[A]:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed argument."""
-
-class AsyncDataObjectIterate(Generic[_KnownName]):
-    @overload
-    def __call__(
-        self,
-        class_name: type[selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result]], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
-
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
-
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
-
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
-    @overload
-    def __call__(
-        self,
-        class_name: type[selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result]], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: dicts.Level | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> AsyncIterator[A]:
-        """For a computed argument."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed argument."""
-
 class AsyncDataObjectExport(Generic[_KnownName]):
     @overload
     def __call__(
@@ -2868,58 +1977,113 @@ class AsyncDataObjectExport(Generic[_KnownName]):
     ) -> NoResult:
         """For a computed argument."""
 
-class AsyncDataObjectDelete(Generic[_KnownName]):
+class DataObjectDelete(Generic[_KnownName, _Result]):
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> None:
+    ) -> _Result:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
+    ) -> _Result:
         """For a computed argument."""
 
-class AsyncDataObjectExists(Generic[_KnownName]):
+class DataObjectExists(Generic[_KnownName, _Result]):
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> bool:
+    ) -> _Result:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> bool:
+    ) -> _Result:
         """For a computed argument."""
     @overload
-    async def __call__(
+    def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> bool:
+    ) -> _Result:
         """For a computed argument."""
+
+class CheckedDataObject(
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+):
+    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[str] | AddTenantToCreate[_Untenanted] | _Writes
+    """Create an object and return its uuid."""
+    update: DataObjectUpdate[None] | AddTenantToUpdate[_Untenanted] | _Writes
+    """Change some properties of an object."""
+    replace: DataObjectReplace[None] | AddTenantToReplace[_Untenanted] | _Writes
+    """Replace an object."""
+    get_by_id: DataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
+    """Return the object with this uuid, or None if it does not exist."""
+    get: DataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
+    """Return the object with this uuid."""
+    iterate: DataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
+    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    export: DataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
+    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    delete: DataObjectDelete[_KnownName, None] | AddTenantToDelete[_Untenanted]
+    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    exists: DataObjectExists[_KnownName, bool] | AddTenantToExists[_Untenanted]
+    """Return True if the object exists on the server."""
+    @overload
+    def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+    ) -> responses.Validation: ...
+    @overload
+    def validate(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> responses.Validation: ...
+
+class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
+    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
+    create: DataObjectCreate[str] | _Writes
+    """Create an object and return its uuid."""
+    update: DataObjectUpdate[None] | _Writes
+    """Change some properties of an object."""
+    replace: DataObjectReplace[None] | _Writes
+    """Replace an object."""
+    get_by_id: DataObjectGetById[_KnownName] | _Objects
+    """Return the object with this uuid, or None if it does not exist."""
+    get: DataObjectGet[_KnownName] | _Objects
+    """Return the object with this uuid."""
+    iterate: DataObjectIterate[_KnownName] | _Iterations
+    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    export: DataObjectExport[_KnownName] | _Exports
+    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    delete: DataObjectDelete[_KnownName, None]
+    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    exists: DataObjectExists[_KnownName, bool]
+    """Return True if the object exists on the server."""
 
 class AsyncCheckedDataObject(
     AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate[_KnownName] | AddTenantToCreate[_Untenanted] | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate[_Untenanted] | _Writes
     """Create an object and return its uuid."""
-    update: AsyncDataObjectUpdate[_KnownName] | AddTenantToUpdate[_Untenanted] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate[_Untenanted] | _Writes
     """Change some properties of an object."""
-    replace: AsyncDataObjectReplace[_KnownName] | AddTenantToReplace[_Untenanted] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace[_Untenanted] | _Writes
     """Replace an object."""
     get_by_id: AsyncDataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
@@ -2929,35 +2093,31 @@ class AsyncCheckedDataObject(
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete[_KnownName] | AddTenantToDelete[_Untenanted]
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | AddTenantToDelete[_Untenanted]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists[_KnownName] | AddTenantToExists[_Untenanted]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | AddTenantToExists[_Untenanted]
     """Return True if the object exists on the server."""
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
         uuid: UUID | None = None, vector: VectorInput | None = None,
-    ) -> responses.Validation:
-        """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
-
-        Nothing is stored. The server reports an object without a uuid as invalid."""
+    ) -> responses.Validation: ...
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> responses.Validation:
-        """For a computed argument."""
+    ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
     AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: AsyncDataObjectCreate[_KnownName] | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | _Writes
     """Create an object and return its uuid."""
-    update: AsyncDataObjectUpdate[_KnownName] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
     """Change some properties of an object."""
-    replace: AsyncDataObjectReplace[_KnownName] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
     """Replace an object."""
     get_by_id: AsyncDataObjectGetById[_KnownName] | _Objects
     """Return the object with this uuid, or None if it does not exist."""
@@ -2967,10 +2127,68 @@ class AsyncReadyDataObject(
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     export: AsyncDataObjectExport[_KnownName] | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: AsyncDataObjectDelete[_KnownName]
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: AsyncDataObjectExists[_KnownName]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
     """Return True if the object exists on the server."""
+
+class QueryGet(Generic[_State]):
+    @overload
+    def __call__(
+        self,
+        class_name: type[
+            selections.SelectsWithoutTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.query.get("Article", ["title"]).with_limit(2).build()
+        '{Get{Article(limit:2){title}}}'
+
+        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+        objects. By default, it selects the uuid and all properties except references and blobs."""
+    @overload
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: type[selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result]],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self,
+        class_name: type[
+            selections.SelectsWithTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
+        ],
+        properties: selections.Items[selections.Owner, selections.Tag],
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: type[selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result]],
+        properties: None = None,
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
+        properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(
+        self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
+        properties: Selection[A] | None = None,
+    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
+    @overload
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
+        """Create a query that returns the objects of a class, with the selected `properties`."""
 
 class AsyncQueryGet(Generic[_State]):
     @overload
@@ -3025,6 +2243,24 @@ class AsyncQueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
+class QueryAggregate(Generic[_State]):
+    @overload
+    def __call__(
+        self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
+    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(self, class_name: str) -> NoResult:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(
+        self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
+    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+    @overload
+    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
+        """Create a query for metrics of a class: counts, means, most frequent values."""
+
 class AsyncQueryAggregate(Generic[_State]):
     @overload
     def __call__(
@@ -3043,191 +2279,296 @@ class AsyncQueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
+class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
+    get: QueryGet[_State] | _Gets | _Selections
+    """Create a query that returns the objects of a class, with the selected `properties`."""
+    aggregate: QueryAggregate[_State] | _Aggregates
+    """Create a query for metrics of a class: counts, means, most frequent values."""
+
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: AsyncQueryGet[_State] | _Gets | _Selections
     """Create a query that returns the objects of a class, with the selected `properties`."""
     aggregate: AsyncQueryAggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
+class CheckedProperty(Property, Generic[_KnownName]):
+    @overload
+    def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def create(
+        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> None: ...
+
 class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
     @overload
-    async def create(self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str]) -> None:
-        """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
-
-        `schema_property` is a dict, the path of a JSON file, or a URL."""
+    async def create(
+        self, schema_class_name: _KnownName | type[Model], schema_property: str | PathLike[str],
+    ) -> None: ...
     @overload
     async def create(
         self, schema_class_name: _KnownName | type[Model], schema_property: dicts.PropertyDefinition[_KnownName],
-    ) -> None:
-        """Add a property to a class."""
+    ) -> None: ...
     @overload
     async def create(
         self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
     async def create(
         self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
+
+class CheckedSchema(Schema, Generic[_KnownName]):
+    property: CheckedProperty[_KnownName]
+    @overload
+    def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
+    @overload
+    def create(self, schema: ComputedDict[Computed]) -> None: ...
+    @overload
+    def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None: ...
+    @overload
+    def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
+    @overload
+    def create_class(self, schema_class: ComputedDict[Computed]) -> None: ...
+    @overload
+    def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None: ...
+    @overload
+    def delete_class(self, class_name: _KnownName | type[Model]) -> None: ...
+    @overload
+    def delete_class(
+        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
+    @overload
+    def update_config(
+        self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
+    ) -> None: ...
+    @overload
+    def update_config(
+        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def update_config(
+        self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def get(self, class_name: None = None) -> responses.Schema: ...
+    @overload
+    def get(self, class_name: _KnownName | type[Model]) -> responses.Class: ...
+    @overload
+    def get(
+        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> responses.Class: ...
+    @overload
+    def get_class_shards(
+        self, class_name: _KnownName | type[Model],
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    def get_class_shards(
+        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def update_class_shard(
+        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> JsonObject | list[JsonObject]: ...
+    @overload
+    def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    def add_class_tenants(
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None: ...
+    @overload
+    def remove_class_tenants(
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]: ...
+    @overload
+    def get_class_tenants(
+        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+    ) -> list[Tenant]: ...
+    @overload
+    def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None: ...
+    @overload
+    def get_class_tenant(
+        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Tenant | None: ...
+    @overload
+    def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool: ...
+    @overload
+    def tenant_exists(
+        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> bool: ...
+    @overload
+    def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None: ...
+    @overload
+    def update_class_tenants(
+        self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> None: ...
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     property: AsyncCheckedProperty[_KnownName]
     @overload
-    async def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them.
-
-        If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
-        Repeat the call to add it."""
+    async def create(self, schema: dicts.StoredSchema | str | PathLike[str]) -> None: ...
     @overload
-    async def create(self, schema: ComputedDict[Computed]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
+    async def create(self, schema: ComputedDict[Computed]) -> None: ...
     @overload
-    async def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None:
-        """Create all classes of `{"classes": [...]}`, then the cross-references between them."""
+    async def create(self, schema: dicts.SchemaDefinition[_KnownName]) -> None: ...
     @overload
-    async def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None:
-        """Create one class. Unknown keys cause a warning and are sent as they are.
-
-        Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
-        cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
-        and the error names the cross-reference. To add it, create the other class and repeat the call."""
+    async def create_class(self, schema_class: dicts.StoredDefinition | str | PathLike[str]) -> None: ...
     @overload
-    async def create_class(self, schema_class: ComputedDict[Computed]) -> None:
-        """Create one class."""
+    async def create_class(self, schema_class: ComputedDict[Computed]) -> None: ...
     @overload
-    async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None:
-        """Create one class."""
+    async def create_class(self, schema_class: dicts.ClassDefinition[_KnownName]) -> None: ...
     @overload
-    async def delete_class(self, class_name: _KnownName | type[Model]) -> None:
-        """Delete a class with all its objects. Does nothing if the class does not exist.
-
-        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing."""
+    async def delete_class(self, class_name: _KnownName | type[Model]) -> None: ...
     @overload
     async def delete_class(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
-    async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None:
-        """Change settings of a class. Settings that `config` does not have stay as they are."""
+    async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
     @overload
     async def update_config(
         self, class_name: _KnownName | type[Model], config: dicts.ClassDefinition[_KnownName],
-    ) -> None:
-        """Change settings of a class."""
+    ) -> None: ...
     @overload
     async def update_config(
         self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
     async def update_config(
         self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
-    async def get(self, class_name: None = None) -> responses.Schema:
-        """Return the definition of a class, or the whole schema.
-
-        Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist."""
+    async def get(self, class_name: None = None) -> responses.Schema: ...
     @overload
-    async def get(self, class_name: _KnownName | type[Model]) -> responses.Class:
-        """Return the definition of a class, or the whole schema."""
+    async def get(self, class_name: _KnownName | type[Model]) -> responses.Class: ...
     @overload
     async def get(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.Class:
-        """For a computed argument."""
+    ) -> responses.Class: ...
     @overload
     async def get_class_shards(
         self, class_name: _KnownName | type[Model],
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """Return the shards of a class with their names and statuses."""
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def get_class_shards(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> responses.ListOf[responses.ShardStatusGetResponse]:
-        """For a computed argument."""
+    ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def update_class_shard(
         self, class_name: _KnownName | type[Model], status: dicts.ShardStatus, shard_name: str | None = None,
-    ) -> JsonObject | list[JsonObject]:
-        """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
-
-        With `shard_name`, returns the server's answer. Without `shard_name`, returns a list with the answer for each
-        shard."""
+    ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(
         self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> JsonObject | list[JsonObject]:
-        """For a computed argument."""
+    ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(
         self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> JsonObject | list[JsonObject]:
-        """For a computed argument."""
+    ) -> JsonObject | list[JsonObject]: ...
     @overload
-    async def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
+    async def add_class_tenants(
+        self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
+    ) -> None: ...
     @overload
     async def add_class_tenants(
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
-    async def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown tenants are ignored.
-
-        `class_name` can be an alias only if `apply` made that alias. Any other alias raises an error."""
+    async def remove_class_tenants(
+        self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str],
+    ) -> None: ...
     @overload
     async def remove_class_tenants(
         self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
     @overload
-    async def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]:
-        """Return the tenants of a class."""
+    async def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]: ...
     @overload
     async def get_class_tenants(
         self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-    ) -> list[Tenant]:
-        """For a computed argument."""
+    ) -> list[Tenant]: ...
     @overload
-    async def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None:
-        """Return one tenant of a class, or None if the class has no such tenant."""
+    async def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None: ...
     @overload
     async def get_class_tenant(
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> Tenant | None:
-        """For a computed argument."""
+    ) -> Tenant | None: ...
     @overload
-    async def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool:
-        """Return True if a class has this tenant, whatever its activity status."""
+    async def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool: ...
     @overload
     async def tenant_exists(
         self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> bool:
-        """For a computed argument."""
+    ) -> bool: ...
     @overload
-    async def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None:
-        """Set the activity status of tenants."""
+    async def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None: ...
     @overload
     async def update_class_tenants(
         self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> None:
-        """For a computed argument."""
+    ) -> None: ...
+
+class CheckedClient(Client[RestT_co]):
+    def __rest__(self, api: RestT_co, /) -> RestT_co: ...
+    @overload
+    def with_options(
+        self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> _Client: ...
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self: ...
 
 class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
     def __rest__(self, api: AsyncRestT_co, /) -> AsyncRestT_co: ...
@@ -3236,29 +2577,16 @@ class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
         self: queries.HasTenantClient[_Client], *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
-
-        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
-        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
-        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
+    ) -> _Client: ...
     @overload
     def with_options(
         self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
-    ) -> _Client:
-        """Return a copy with other settings that shares connections and credentials."""
+    ) -> _Client: ...
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
-    ) -> Self:
-        """Return a copy with other settings that shares connections and credentials."""
+    ) -> Self: ...

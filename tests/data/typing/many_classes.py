@@ -1,4 +1,4 @@
-"""A schema of 20 classes has three pages of entries. Checkers flag only the marked lines."""
+"""Calls for a schema of 20 classes. Checkers flag only the marked lines."""
 
 from typing import Any, assert_type
 
@@ -9,7 +9,7 @@ from weaviate.batch import Batch
 from weaviate.classes import unchecked
 
 
-def names_on_every_page(client: TypedClient, uuid: str) -> None:
+def names_of_all_classes(client: TypedClient, uuid: str) -> None:
     assert_type(client.query.get("Thing9", ["name9"]).do()["data"]["Get"]["Thing9"][0], Thing9Row)
     assert_type(client.query.get("Thing19", "name19").do()["data"]["Get"]["Thing19"][0], Thing19Row)
     assert_type(client.data_object.create({"name0": "a"}, "Thing0"), str)
@@ -57,3 +57,36 @@ def a_resource_is_the_usual_one(client: TypedClient) -> Batch:
     with client.batch(batch_size=10) as batch:
         batch.add_data_object({"name9": "a"}, "Thing9")
     return batch
+
+
+def calls_in_a_loop(client: TypedClient, uuids: list[str], tenant: str) -> None:
+    """In a loop, pyright checks a call several times, and keeps what it inferred for the arguments."""
+    for uuid in uuids:
+        client = client.with_options(tenant=tenant)
+        hits = client.query.get(Thing19, [Thing19.name19]).do()
+        response = client.query.get("Thing9", ["name9"]).do()
+        uuid = client.data_object.create({"name9": hits[0].name19}, "Thing9", uuid)
+        assert_type(response["data"]["Get"]["Thing9"][0], Thing9Row)
+        client.batch.delete_objects("Thing9", {"path": ["id"], "operator": "Equal", "valueText": uuid})
+        client.data_object.create({"name8": "a"}, "Thing9", uuid)  # mistake
+
+
+def functions_get_their_argument(client: TypedClient) -> None:
+    client.batch.import_objects([{"key": "a"}], Thing0, uuid=lambda row: row["key"])
+    client.batch.update_objects("Thing0", [{"key": "a"}], uuid=lambda row: row["key"], vector=lambda row: row["v"])
+
+
+def one_name_by_keyword(client: TypedClient) -> None:
+    assert_type(client.query.get("Thing9", properties="name9").do()["data"]["Get"]["Thing9"][0], Thing9Row)
+    assert_type(client.query.get("Thing9", []).do()["data"]["Get"]["Thing9"][0], Thing9Row)
+    client.query.get("Thing9", properties="name8").do()  # mistake
+
+
+def writes_without_a_tenant(client: TypedClient, uuid: str) -> None:
+    client.data_object.create(Thing17(name17="a"))  # everywhere
+    client.batch.add_data_object(Thing17(name17="a"), uuid=uuid)  # everywhere
+    client.batch.import_objects("a.csv", Thing17)  # everywhere
+    client.batch.delete_objects(Thing17, Thing17.name17.like("a*"))  # everywhere
+    client.data_object.delete(uuid, Thing17)  # everywhere
+    client.data_object.update({"name17": "a"}, Thing17, uuid)  # everywhere
+    client.data_object.replace({"name17": "a"}, "Thing17", uuid)  # mistake
