@@ -291,6 +291,8 @@ class WeaviateDatasource(Datasource):
         super().__init__()  # type: ignore[no-untyped-call]
         self._client = _check_pickling(client)
         self._class_name = class_name_of(class_name)
+        self._hides_expired = getattr(class_name, "__expiring__", None) is not None
+        self._exported = class_name if self._hides_expired else self._class_name
         self._tenant = tenant
         self._options: ExportOptions = {
             "where": where,
@@ -320,7 +322,7 @@ class WeaviateDatasource(Datasource):
         number = min(parallelism, self._count // ROWS_PER_TASK + 1)
         size = self.estimate_inmemory_data_size() // number
         # `Dataset.count` asks for one task, and reads nothing if that task knows its number of rows.
-        rows = self._count if number == 1 and not self._options.get("exact") else None
+        rows = self._count if number == 1 and not (self._options.get("exact") or self._hides_expired) else None
         metadata = BlockMetadata(num_rows=rows, size_bytes=size, input_files=None, exec_stats=None)
         first = self._object_after(0) or 0
         ranges = divided(first, self._last_uuid(first) if number > 1 else END, number)
@@ -328,7 +330,7 @@ class WeaviateDatasource(Datasource):
         schema = self._sample.schema
         return [
             ReadTask(
-                _reader(self._client, self._class_name, {**self._options, "resume": position}, schema),
+                _reader(self._client, self._exported, {**self._options, "resume": position}, schema),
                 metadata,
                 schema,
                 per_task_row_limit,
@@ -340,7 +342,7 @@ class WeaviateDatasource(Datasource):
     def _sample(self) -> ArrowTable:
         """The first batch of up to 100 objects. The blocks of all tasks are cast to this table's column types."""
         options: ExportOptions = {**self._options, "batch_size": 100}
-        with self._client.data_object.export(self._class_name, **options) as export:
+        with self._client.data_object.export(self._exported, **options) as export:
             sample = next(export, export).to_arrow()
         return sample.cast(_with_tensors(sample.schema))
 
@@ -375,9 +377,8 @@ class WeaviateDatasource(Datasource):
 
         Both are integers.
         """
-        objects = self._client.data_object.iterate(
-            self._class_name, tenant=self._tenant, batch_size=1, after=uuid_text(uuid)
-        )
+        plain = self._client.with_options(repairs=False)  # an expired object is as good for a boundary
+        objects = plain.data_object.iterate(self._class_name, tenant=self._tenant, batch_size=1, after=uuid_text(uuid))
         return next((uuid_number(item["id"]) for item in objects), None)
 
 
@@ -432,7 +433,7 @@ def _absolute(path: str) -> str:
 
 
 def _reader(
-    client: Client[Any], class_name: str, options: ExportOptions, schema: Any
+    client: Client[Any], class_name: ClassName, options: ExportOptions, schema: Any
 ) -> Callable[[], Iterator[ArrowTable]]:
     """Return a function that reads objects as tables with these columns."""
 

@@ -16,6 +16,10 @@ from weaviate.version import KEEP_BOTH, install_command
 _PACKAGE = __name__.partition(".")[0]
 
 
+class ProductionWarning(UserWarning):
+    """A warning of local mode that a real server has a bug which affects this request."""
+
+
 @dataclass(frozen=True, slots=True)
 class _Warning:
     """A warning template. Calling it fills the placeholders of `text` with the arguments, and emits the warning."""
@@ -82,6 +86,17 @@ class Warnings:
         UserWarning,
         "The time to live of {} can delete stored objects. {} If you did not mean that, correct objectTtlConfig: "
         "defaultTtl is in seconds.",
+    )
+    expired_objects_read = _Warning(
+        ProductionWarning,
+        "Weaviate returns or counts expired objects in this read of {}, although the class has filterExpiredObjects. "
+        "To leave them out, pass the typed class from `weaviate-codegen classes` in place of its name. If you do, "
+        "generate the module again.",
+    )
+    page_of_expired_objects = _Warning(
+        UserWarning,
+        "This page may be short: the server lists {:,} objects at most, and too many of them have expired. Use "
+        "data_object.iterate or query.get.",
     )
     alias_not_deleted = _Warning(
         UserWarning,

@@ -248,11 +248,6 @@ GROUPS_OF_LARGE_INTS = Fault(
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )
-EXPIRED_NEIGHBORS = Fault(
-    "removes expired objects from the results of a search, so this search of {} may have ended before it found all"
-    " objects within the distance. Set a high limit with with_limit, or search by a vector.",
-    first=((1, 35),),
-)
 
 # Aggregates
 

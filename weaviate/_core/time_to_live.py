@@ -12,7 +12,7 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-_TIMESTAMPS = {"_creationTimeUnix": "its creation", "_lastUpdateTimeUnix": "its last update"}
+TIMESTAMPS = {"_creationTimeUnix": "its creation", "_lastUpdateTimeUnix": "its last update"}
 _DURATION = re.compile("(default|object)?(ttl|timetolive)(offset|seconds|days)?")
 _UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60))
 
@@ -39,10 +39,16 @@ class TimeToLive(NamedTuple):
             return cls(start.strip(), seconds)
         return None
 
+    @classmethod
+    def hiding(cls, definition: Mapping[str, Any]) -> TimeToLive | None:
+        """Return the time to live of a class if it has `filterExpiredObjects`, and otherwise None."""
+        hides = any(key.lower() == "filterexpiredobjects" and value for key, value in _settings(definition).items())
+        return cls.of(definition) if hides else None
+
     @property
     def is_by_timestamp(self) -> bool:
         """True if the time counts from the creation or the last update of an object."""
-        return self.start in _TIMESTAMPS
+        return self.start in TIMESTAMPS
 
     @property
     def is_too_long(self) -> bool:
@@ -52,7 +58,7 @@ class TimeToLive(NamedTuple):
         return self.seconds > _LONGEST_SECONDS
 
     def __str__(self) -> str:
-        start = _TIMESTAMPS.get(self.start, f"its date in {self.start}")
+        start = TIMESTAMPS.get(self.start, f"its date in {self.start}")
         return f"{duration_text(abs(self.seconds))} {'before' if self.seconds < 0 else 'after'} {start}"
 
 

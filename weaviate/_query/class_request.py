@@ -10,7 +10,7 @@ from weaviate._core.definitions import section
 from weaviate._query.conditions import listed, needs_value
 from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
 from weaviate.gql.document import field_node, fields_of, key_of, selections
-from weaviate.search.thresholds import needs_embedding
+from weaviate.search.thresholds import asks_for_all, needs_embedding
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable, Sequence
@@ -60,6 +60,8 @@ class ClassRequest:
     """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
     required: frozenset[str] = frozenset()
     """The properties that the query's typed class requires, so that every object has a value for them."""
+    declared: JsonObject | None = None
+    """The class's entry in `StagedQuery.expiring`."""
 
     @property
     def class_name(self) -> str:
@@ -108,6 +110,12 @@ class ClassRequest:
     def is_repeatable(self) -> bool:
         """True if the request is a plain page (`is_page`) and calls no paid model, so it is safe to send again."""
         return self.is_page and not calls_models(self.given)
+
+    @property
+    def needs_class(self) -> bool:
+        """True if the client completes the search itself, for which it reads the class definition."""
+        has_groups = "groupBy" in self.arguments and not self.arguments.keys().isdisjoint({"bm25", "hybrid"})
+        return self.kind == "Get" and (has_groups or asks_for_all(self.arguments))
 
     @property
     def count_keys(self) -> list[tuple[str, str]]:

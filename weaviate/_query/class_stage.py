@@ -79,8 +79,8 @@ class ForEachClass:
                 if text is not None:  # builders have warned already
                     _warn_of_far_dates(entries(node.arguments or (), {}))
                 enabled = self._enabled_workarounds(root.name.value, connection)
-                if _has_trigger(root.name.value, node, enabled.triggers):
-                    parts.append(_ClassPart(query, _request_of(query, root, node), enabled.workarounds, key_of(root)))
+                if node.name.value in (query.expiring or ()) or _has_trigger(root.name.value, node, enabled.triggers):
+                    parts.append(_ClassPart(query, request_of(query, root, node), enabled.workarounds, key_of(root)))
         except INVALID_QUERY:
             return None
         return _answer(query, parts) if parts else None
@@ -119,14 +119,15 @@ class ForEachClass:
         return has_trigger or may_have_far_date(text)
 
 
-def _request_of(query: StagedQuery, root: FieldNode, node: FieldNode) -> ClassRequest:
+def request_of(query: StagedQuery, root: FieldNode, node: FieldNode) -> ClassRequest:
     """Build the `ClassRequest` for a class field. Raises `QueryTypeError` for arguments of the wrong type."""
     arguments = {name: value for name, value in entries(node.arguments or (), {}).items() if value is not None}
     check_arguments(root.name.value, arguments)
     # `bm25` in an aggregate is an extension of this client, so it is checked by the rules for `Get`.
     check_arguments("Get", {"bm25": arguments.get("bm25")})
     required = query.required_properties(key_of(node))
-    return ClassRequest(cast("Kind", root.name.value), node, arguments, required=required)
+    declared = query.expiring.get(node.name.value) if query.expiring else None
+    return ClassRequest(cast("Kind", root.name.value), node, arguments, required=required, declared=declared)
 
 
 def _has_trigger(kind: str, node: FieldNode, triggers: frozenset[str]) -> bool:

@@ -7,12 +7,10 @@ from __future__ import annotations
 
 import logging
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import expiry_filter, has_several_shards, has_tenants, properties_by_name, section
-from weaviate._core.server_faults import EXPIRED_OBJECTS
-from weaviate._query.conditions import METADATA, condition, is_name, listed, sort_key
+from weaviate._query.conditions import METADATA, is_name, listed, sort_key
 from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
 from weaviate._server.catalog import find_class
@@ -69,8 +67,8 @@ class LookUps:
         self._is_job = kind in {"Read", "Write"}
         self._definition: JsonObject | LookUpError | None = None
         self._is_cached = False
-        self._has_guessed = False
-        self._may_guess = True
+        self.has_guessed = False
+        self.is_retry = False
 
     def has(self, fault: Fault) -> bool:
         """Return True if the server's version has the given bug."""
@@ -133,8 +131,8 @@ class LookUps:
         request. If the guess is wrong, the server rejects the query before it searches.
         """
         names = [name for name in names if is_name(name) and name not in METADATA]
-        if self._may_guess or not names:
-            self._has_guessed = self._has_guessed or bool(names)
+        if not (self.is_retry and names):
+            self.has_guessed = self.has_guessed or bool(names)
             return names
         definition = yield from self.definition_if_known(*names)
         known = properties_by_name(definition)
@@ -159,9 +157,9 @@ class LookUps:
 
         Return True if the workarounds may now build a different request, so that a retry is worthwhile.
         """
-        self._may_guess = False
+        self.is_retry = True
         has_changed = yield from self.read_class_again()
-        return has_changed or self._has_guessed
+        return has_changed or self.has_guessed
 
     def _seems_outdated(self, names: Iterable[str]) -> bool:
         """Return True if the cached definition lacks one of the named properties, or disagrees about multi-tenancy."""
@@ -256,26 +254,6 @@ class LookUps:
             self._catalog.keep(key, number)
         return number
 
-    def count_expired(self, found: int) -> StageFlow[int]:
-        """Return the most objects that the server may have hidden from a search with `found` results as expired.
-
-        The count uses the clock of this machine. If it fails, assume that at most half of the results have expired.
-        """
-        definition = yield from self.definition_if_known()
-        if not (date := expiry_filter(definition)):
-            return 0
-        newest = datetime.now(UTC) - timedelta(seconds=definition["objectTtlConfig"].get("defaultTtl") or 0)
-        with suppress(LookUpError):
-            return (yield from self.count(condition(date, "LessThanEqual", valueDate=newest.isoformat())))
-        return found
-
-    def may_hide_expired(self) -> StageFlow[bool]:
-        """Return True if a lookup of uuids by a filter may lack expired objects, which a count includes."""
-        date = expiry_filter((yield from self.definition()))
-        if date not in METADATA and self.has(EXPIRED_OBJECTS):  # such a lookup does not select the date
-            return False
-        return (yield from self.count_expired(1)) > 0
-
     def stays_empty(self, where: JsonObject, subject: str) -> StageFlow[bool]:
         """Return True if a filter has no match, including expired objects.
 
@@ -287,11 +265,8 @@ class LookUps:
         rows = yield from self.rows(UUID, where=where, limit=1)
         if rows:
             return False
-        definition = yield from self.definition()
-        if expiry_filter(definition):
-            expired = yield from self.count(where)
-            if expired:
-                return False
+        if expiry_filter((yield from self.definition())) and (yield from self.count(where)):
+            return False
         self._catalog.keep(key, value=True)
         return True
 

@@ -91,6 +91,8 @@ def with_search_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
         roots = selected_fields(query_document(*query.roots()), {}, None).fields
     except INVALID_QUERY:
         return None
+    if query.expiring is None:  # a ranking selects no property, so the server would hide less than without a depth
+        query.expiring = {field.name: {} for root in roots for field in root.fields}
 
     def ask(changed: Sequence[SelectedField]) -> StageFlow[JsonObject]:
         return answer_to(query.with_roots([node_of(root) for root in changed], _REASON))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
@@ -26,7 +25,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FEWEST_CAPPED = 50
-"""A search with fewer results is not worth a lookup of the rescore limit, even if the server hides expired objects."""
+"""A search with fewer results is not worth a lookup of the rescore limit."""
 
 
 def warn_if_cut_short(query: StagedQuery, search: SelectedField, count: int) -> StageFlow[None]:
@@ -78,27 +77,11 @@ def warn_if_capped(server: LookUps, class_name: str, arguments: Mapping[str, Any
     if definition:
         limits = [limit for vector in searched_vectors(arguments, definition) if (limit := rescore_limit(vector))]
         may_be_above = "hybrid" in arguments or has_several_shards(definition)
-        most = count
-        if count < max(limits, default=0) and "objectLimit" not in arguments:  # aggregates include expired objects
-            most = yield from _count_with_expired(server, arguments, count, limits)
-        reached = [limit for limit in limits if limit <= most and (count <= limit or may_be_above)]
+        reached = [limit for limit in limits if limit == count or (limit < count and may_be_above)]
     else:
         reached = [count] if count == DEFAULT_RESCORE_LIMIT else []
     if reached and not (yield from _covers_all_objects(server, arguments.get("where"), max(count, min(reached)))):
         server_faults.RESCORE_LIMIT.warn(class_name, reached[0])
-
-
-def _count_with_expired(server: LookUps, arguments: Mapping[str, Any], count: int, limits: list[int]) -> StageFlow[int]:
-    """Return the most objects that a search with `count` results may have found, including the hidden expired ones.
-
-    If these may reach one of the rescore `limits`, an aggregate counts them, unless that would cost an embedding.
-    """
-    most = count + (yield from server.count_expired(count))
-    search = {name: value for name, value in arguments.items() if name in {"nearObject", "nearVector"}}
-    if search and count < min(limits) <= most:
-        with suppress(LookUpError):
-            return (yield from server.count(arguments.get("where"), **search, objectLimit=max(limits)))
-    return most
 
 
 def _covers_all_objects(server: LookUps, where: JsonObject | None, reach: int) -> StageFlow[bool]:

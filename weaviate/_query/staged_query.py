@@ -27,7 +27,7 @@ from weaviate.gql.document import fields_of, print_node, print_short, query_docu
 from weaviate.gql.execute import QueryDocument, QueryText
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Sequence
+    from collections.abc import Callable, Generator, Mapping, Sequence
 
     from graphql import ArgumentNode, DocumentNode, ObjectFieldNode
 
@@ -90,6 +90,8 @@ class StagedQuery:
         self.written_text = source.build() if isinstance(source, (QueryDocument, QueryText)) else None
         """The query text, if the user wrote it. None for a builder's query, which has no variables or fragments."""
         self.paid_calls: PaidCallTracker | None = None
+        self.expiring: Mapping[str, JsonObject] | None = getattr(source, "_expiring", None)
+        """The definitions of the query's typed classes that hide expired objects, by name. None for a query by name."""
         self._source = source
         self._text = self.written_text
         self._document: DocumentNode | None = None
@@ -151,6 +153,7 @@ class StagedQuery:
         document = query_document(*roots)
         log_workaround(document, reason, self.context.connection)
         derived = StagedQuery(_PlainDocument(document), None, self.context)
+        derived.expiring = self.expiring
         derived.paid_calls = self.paid_calls
         return derived
 

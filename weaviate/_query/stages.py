@@ -11,15 +11,16 @@ from weaviate._query.class_stage import ForEachClass
 from weaviate._query.conditions import by_uuids, combined, with_enum_names
 from weaviate._query.default_vector import with_default_vectors
 from weaviate._query.distance_searches import with_whole_distance
+from weaviate._query.expiry_warning import with_expiry_warning
 from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
 from weaviate._query.look_ups import count_limit, uuids_of
 from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
 from weaviate._query.whole_counts import with_one_replica_if_slow
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
-from weaviate._query.workarounds.expired_neighbors import ExpiredNeighbors
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
+from weaviate._query.workarounds.living_objects import LivingObjects
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
@@ -53,7 +54,8 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FOR_EACH_CLASS = ForEachClass(
-    # These workarounds only warn. They come first, so that they see the request as the user wrote it.
+    LivingObjects,  # for all others, expired objects don't exist
+    # These workarounds only warn. They come early, so that they see the user's own clauses.
     BoostThreshold,
     CappedDistance,
     CappedCount,
@@ -78,7 +80,6 @@ FOR_EACH_CLASS = ForEachClass(
     OldVersions,
     NegatedCount,
     OpenDistance,
-    ExpiredNeighbors,
     # These workarounds decide which matches are on the page. The first two may add a sort that the later ones must see.
     RangePage,
     PageOfShards,
@@ -150,7 +151,9 @@ class QueryApi:
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query through all stages, and return the GraphQL response: `{"data": ..., "errors": [...]}`."""
-        return run_stages(self._stages, StagedQuery(query, operation_name, self._context))
+        warns = self._connection.apis.local_time is not None and self._connection.repairs
+        stages = (with_expiry_warning, *self._stages) if warns else self._stages
+        return run_stages(stages, StagedQuery(query, operation_name, self._context))
 
     # Filters for jobs. `where` must be validated, and have the keys of GraphQL. If no workaround changes the filter,
     # the result holds the same dict.

@@ -104,6 +104,7 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
 
     def _use_model(self, model: type[A]) -> None:
         self._model = model
+        self._expiring = {} if model.__expiring__ is None else {model.__collection__: model.__expiring__}
         if not model.__multi_tenant__:  # the tenant of the client is for the other classes
             self._arguments.pop("tenant", None)
 
@@ -369,6 +370,7 @@ class TypedMultiGetQuery(MultiGetQuery[Answer]):
     ) -> None:
         super().__init__(get_builder, connection, settings=settings)
         self._returns_tuple = isinstance(get_builder, tuple)
+        self._expiring = {name: item for query in self._queries() for name, item in (query._expiring or {}).items()}
 
     def check_tenants(self) -> None:
         """Raise `QueryAttributeError` if a class is multi-tenant and its query has no tenant."""

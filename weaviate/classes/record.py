@@ -335,6 +335,8 @@ class Model(Record, TypedClass):
     __multi_tenant__: ClassVar[bool] = False
     __vectors__: ClassVar[tuple[str, ...]] = ()
     __settings__: ClassVar[str] = "{}"
+    __expiring__: ClassVar[JsonObject | None] = None
+    """The definition of the class if it hides expired objects."""
 
     uuid = _Uuid()
     """The uuid of an object that was read or written, and in queries `additional.id`.
@@ -363,6 +365,10 @@ class Model(Record, TypedClass):
     def __init_subclass__(cls) -> None:
         if "__collection__" in vars(cls):
             _MODELS[cls.__module__, cls.__collection__] = cls
+            if "filterexpiredobjects" in cls.__settings__.lower():  # other classes don't parse their settings at import
+                from weaviate.classes.class_definition import expiring_definition
+
+                cls.__expiring__ = expiring_definition(cls)
 
     @classmethod
     def ref(cls, uuid: UUID) -> Ref[Self]:

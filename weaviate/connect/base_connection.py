@@ -41,7 +41,7 @@ from weaviate.connect.message_api import (
 from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import will_pass
-from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.server_apis import LOCAL_TIME_HEADER, ServerApis
 from weaviate.connect.transport import Deadline, Request, Timeouts, connection_error, extend_message, shortest
 from weaviate.exceptions import (
     QueryValueError,
@@ -453,6 +453,8 @@ class BaseConnection:
                 self._log(request, outcome, started, attempt)
             if isinstance(outcome, WeaviateConnectionError):
                 return outcome
+            if LOCAL_TIME_HEADER in outcome.headers:
+                self.apis.local_time = int(outcome.headers[LOCAL_TIME_HEADER])
             if outcome.status_code not in _REDIRECTS:
                 return with_rest_status(unframed(outcome)) if request.template.startswith("/grpc-web/") else outcome
             redirected = _redirect(request, outcome, self.address)

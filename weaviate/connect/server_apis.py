@@ -31,6 +31,9 @@ _OF_ONE_REQUEST = frozenset(
 )
 """Headers that differ for each request. Any other header may be a credential, for Weaviate or for a proxy."""
 
+LOCAL_TIME_HEADER = "x-weaviate-local-time"
+"""The header by which local mode tells its clock, while one of its classes hides expired objects."""
+
 _LOG = logging.getLogger("weaviate")
 
 
@@ -46,6 +49,9 @@ class ServerApis:
     exports. `choice` is `Config.query_api`, and `release` is the server's version as numbers. If `prefers_messages` is
     False, batches and exports use REST. If also `may_be_mock`, messages are sent only for what GraphQL can't answer.
     """
+
+    local_time: int | None = None
+    """The clock of local mode at its last response, in milliseconds. None until a class there hides objects."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self.choice: Literal["auto", "graphql", "search"] = "auto"

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+from functools import partial
+from math import inf
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._server.catalog import Catalog
+from weaviate._server.error_texts import lower_limit
+from weaviate._server.hidden_expiry import expiry_for, living_objects
 from weaviate._server.objects import found_object
+from weaviate.connect.operations import amended
 from weaviate.data.refused_reads import read_with_fallback, unless_refused
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import TypedClass, is_object
@@ -17,6 +22,7 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
+    from weaviate._server.hidden_expiry import Expiry
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -120,7 +126,8 @@ def read_as(
     If `class_name` is a typed class, the result is an instance of that class.
     """
     found = yield from read_with_fallback(connection, read, include, tenant)
-    page = yield from page_with_default_vectors([] if found is None else [found], connection)
+    living = [] if found is None else (yield from living_objects([found], class_name, connection))
+    page = yield from page_with_default_vectors(living, connection)
     return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
 
@@ -128,21 +135,62 @@ def list_as(
     class_name: ClassName | None, operation: Operation[Any], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
     """Return a page of objects, or None if the class does not exist. For a typed class, return a list of objects."""
+    page = yield from _list(class_name, operation, tenant, connection)
+    objects: list[JsonObject] = (page or {}).get("objects") or []
+    if objects and (expiry := (yield from expiry_for(class_name, connection))):
+        read = partial(_list, class_name, tenant=tenant, connection=connection)
+        objects = yield from _living_page(objects, operation, read, expiry)
+    listed = yield from page_with_default_vectors(with_tenant(objects, tenant, connection), connection)
+    found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
+    if isinstance(class_name, type):
+        return found
+    return page | {"objects": found} if page and found else page
+
+
+def _list(
+    class_name: ClassName | None, operation: Operation[Any], tenant: str | None, connection: BaseConnection
+) -> Flow[JsonObject | None]:
     try:
-        page = found_object((yield operation), "List objects")
+        return found_object((yield operation), "List objects")
     except UnexpectedStatusCodeException as error:
         if error.status_code != 403 or tenant is None or class_name is None:
             raise
         from weaviate.data.tenant_list import list_by_query
 
-        page = yield from unless_refused(list_by_query(connection, operation.query), error)
-    listed = yield from page_with_default_vectors(
-        with_tenant((page or {}).get("objects") or [], tenant, connection), connection
-    )
-    found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
-    if isinstance(class_name, type):
-        return found
-    return page | {"objects": found} if page and found else page
+        return (yield from unless_refused(list_by_query(connection, operation.query), error))
+
+
+def _living_page(
+    objects: list[JsonObject],
+    operation: Operation[Any],
+    read: Callable[[Operation[Any]], Flow[JsonObject | None]],
+    expiry: Expiry,
+) -> Flow[list[JsonObject]]:
+    """Return the page that a list would have without the expired objects. `objects` is the page with them.
+
+    The list takes no filter. So it is read from its start, with growing limits.
+    """
+    offset = int(cast("int | None", operation.query.get("offset")) or 0)
+    if not offset and not any(map(expiry.covers, objects)):
+        return objects
+    end = limit = offset + len(objects)
+    most = inf
+    while True:
+        limit = int(min(2 * limit, most))
+        try:
+            page = yield from read(amended(operation, query={"offset": 0, "limit": limit}))
+        except UnexpectedStatusCodeException as error:
+            if (lower := lower_limit(limit, error)) is None:
+                raise
+            most = lower
+            continue
+        objects = (page or {}).get("objects") or []
+        living = [item for item in objects if not expiry.covers(item)]
+        if len(living) < end and len(objects) == most:
+            Warnings.page_of_expired_objects(limit)
+        elif len(living) < end and len(objects) == limit:
+            continue
+        return living[offset:end]
 
 
 def typed_page(

@@ -16,6 +16,7 @@ from weaviate._core.definitions import (
 from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
 from weaviate._server.catalog import is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
+from weaviate._server.hidden_expiry import living_objects
 from weaviate._server.patience import Patience
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
@@ -293,8 +294,14 @@ class ObjectReader:
             limit = uuid_text(end)
             objects = [item for item in objects if item["id"] < limit]
         if whole is None:
+            objects = yield from self._living(objects)
             objects = yield from self._complete(objects, columns, include)
         return Page(objects, end, end - part.start)
+
+    def _living(self, objects: list[JsonObject]) -> Flow[list[JsonObject]]:
+        """Leave out the expired objects of a typed class. For a class name, only a filter does that."""
+        has_rule = isinstance(self.class_name, type) or (self._where is None and not self._writes)
+        return living_objects(objects, self.class_name if has_rule else None, self._connection)
 
     def _read_chosen(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page | None]:
         """Return the first page of a uuid range over the message API, with only the properties that the user chose.
@@ -534,7 +541,10 @@ class Cursor(ObjectReader):
 
     def _list(self, after: str) -> Flow[list[JsonObject]]:
         self._pager.after = after  # the page may be read again
-        return self._pager.next_page(self._parts)
+        while page := (yield from self._pager.next_page(self._parts)):
+            if living := (yield from self._living(page)):
+                return living
+        return []
 
     def _next_matches(self) -> Flow[list[JsonObject]]:
         try:
@@ -546,7 +556,8 @@ class Cursor(ObjectReader):
             page = yield from self.next_page()
         while page and self._has_only_uuids:
             listed = partial(self._pager.listed, [item["id"] for item in page], self._parts)
-            if objects := (yield from self.patience.retry_flow(listed, self.name)):
-                return objects
+            objects = yield from self.patience.retry_flow(listed, self.name)
+            if living := (yield from self._living(objects)):
+                return living
             page = yield from self.next_page()  # all of these were deleted meanwhile
         return sorted(unpacked(page), key=lambda item: item["id"])

@@ -72,6 +72,8 @@ class QueryBuilder(ABC, Generic[Answer]):
     """A query that can be built, copied and printed. `Answer` is the type that `do` returns."""
 
     _raise_errors: ClassVar[bool] = False
+    _expiring: Mapping[str, JsonObject] | None = None
+    """In a typed query, the definitions of the classes that hide expired objects, by name."""
 
     def __init__(self, connection: Any, settings: QuerySettings | None = None) -> None:
         self._connection = connection

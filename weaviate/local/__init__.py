@@ -6,10 +6,10 @@ It behaves like the server version `meta.VERSION`. Modules are imported when a r
 from typing import TYPE_CHECKING
 
 from weaviate._core.imports import lazy_names
+from weaviate.warnings import ProductionWarning
 
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
-    from weaviate.local.exchange import ProductionWarning
     from weaviate.local.file_copy import copy_file
     from weaviate.local.modules import echo_generator, word_reranker
     from weaviate.local.server import LocalTransport
@@ -19,7 +19,6 @@ else:
     __getattr__, __dir__ = lazy_names(
         __name__,
         embedding_model=["ModelVectorizer"],
-        exchange=["ProductionWarning"],
         file_copy=["copy_file"],
         server=["LocalTransport"],
         serving=["RunningServer", "serve"],

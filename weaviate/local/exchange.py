@@ -22,10 +22,6 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-class ProductionWarning(UserWarning):
-    """A warning that local mode returned the correct result, but a real server has a bug and returns another result."""
-
-
 class ServerError(Exception):
     """An exception that becomes an HTTP error response. `body` is the JSON body, or None for an empty body."""
 

@@ -14,13 +14,14 @@ from urllib.parse import parse_qsl
 
 import orjson
 
+from weaviate._core.server_faults import EXPIRED_OBJECTS
+from weaviate.connect.server_apis import LOCAL_TIME_HEADER
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
 from weaviate.local.exchange import (
     LocalRequest,
     LocalResponse,
-    ProductionWarning,
     Refusal,
     ServerError,
     depth_refused,
@@ -31,7 +32,7 @@ from weaviate.local.exchange import (
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import ServerState, Settings
 from weaviate.local.storage.store import Store
-from weaviate.warnings import warn_caller
+from weaviate.warnings import ProductionWarning, warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator
@@ -48,6 +49,8 @@ SERVICE = "/weaviate.v1.Weaviate/"
 HEALTH_CHECK = "/grpc.health.v1.Health/Check"
 SERVING = b"\x08\x01"
 """The reply to the health check."""
+
+_EXPIRED = EXPIRED_OBJECTS.text.partition("{}")[0]
 
 
 def _milliseconds() -> int:
@@ -90,6 +93,8 @@ class Server(ServerState):
             self._close = weakref.finalize(self, FILES.close, store)
             self._close.atexit = False  # batches may be sent after the finalizers at exit
         super().__init__(settings or Settings(), store, embed, generate, rerank)
+        self._checked_version = -1
+        self._hides_expired = False
 
     def answer(
         self,
@@ -128,6 +133,8 @@ class Server(ServerState):
             refusal = _unexpected(error, f"{method} {path}")
             answer, body = LocalResponse(refusal.status), orjson.dumps(refusal.body)
         headers = {**answer.headers, "content-length": str(len(body))}
+        if self._hides_expired:
+            headers[LOCAL_TIME_HEADER] = str(self.store.now())
         return Response(answer.status, headers | {"content-type": "application/json"} if body else headers, body)
 
     def respond(self, request: Request) -> Response:
@@ -162,8 +169,14 @@ class Server(ServerState):
             faults = self.store.faults = list[str]()
             delete_expired(self.store, self.settings.expiry_interval)
             yield
+            if self._checked_version != self.store.version:
+                self._checked_version = self.store.version
+                ttls = [each.time_to_live for each in self.store.collections.values()]
+                self._hides_expired = any(each.get("filterExpiredObjects") for each in ttls)
         for fault in dict.fromkeys(faults):
-            warn_caller(f"Local mode gives the right result, but Weaviate 1.39 {fault}", ProductionWarning)
+            # A page that lacks its expired objects is not full, so it is not the right result either.
+            start = "Unlike local mode," if fault.startswith(_EXPIRED) else "Local mode gives the right result, but"
+            warn_caller(f"{start} Weaviate 1.39 {fault}", ProductionWarning)
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None
@@ -204,7 +217,9 @@ class Server(ServerState):
             return _message_error(f"extract auth: unauthorized: {problem}")  # clients look for these words
         try:
             with self._transaction():
-                return Response(200, {"content-type": "application/proto"}, answer_message(self, method, content))
+                headers = {LOCAL_TIME_HEADER: str(self.store.now())} if self._hides_expired else {}
+                reply = answer_message(self, method, content)
+                return Response(200, headers | {"content-type": "application/proto"}, reply)
         except ProductionWarning:
             raise
         except Refusal as refusal:

@@ -101,8 +101,7 @@ class GeoFilter(Workaround):
             return True
         if request.kind != "Aggregate":
             return False
-        counted = yield from self.server.count(area)
-        return counted != found and not (yield from self.server.may_hide_expired())
+        return (yield from self.server.count(area)) != found
 
     def _raise_if_matches_inside(
         self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool

@@ -154,10 +154,7 @@ class NegatedCount(Workaround):
         if not counted:
             return 0
         rows = yield from self.server.all_rows(UUID, where, counted)
-        if rows is None:
-            return None
-        stale = counted - len({*uuids_of(rows)})
-        return None if stale and (yield from self.server.may_hide_expired()) else stale
+        return None if rows is None else counted - len({*uuids_of(rows)})
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
         """Return the paths of a filter whose NotEqual or ContainsNone conditions can match deleted objects.

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import orjson
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_property, is_reference, properties_by_name, section
+from weaviate._core.definitions import is_reference, properties_by_name, section
 from weaviate._query.class_request import HIDDEN, Workaround, rows_of
 from weaviate._query.conditions import by_uuids, listed
 from weaviate._query.distance_searches import UUID, selecting
@@ -133,8 +133,6 @@ class KeywordGroups(Workaround):
             selection = f"{name} {{ {' '.join(fragments)} }}"
             yield from self.server.check_permission(selection)  # the plain request does not read the targets
         definition = yield from self.server.definition()
-        if date := expiry_property(definition):
-            selection += f" {date}"  # without it, expired objects would fill the groups: see `EXPIRED_OBJECTS`
         # Unknown names are sent too, so that they fail as they do in any other query.
         unknown = _unknown_fields(_class_field(request), definition)
         nodes = [*parse_selection(f"{selection} _additional {{ id }}"), *map(node_of, unknown)]

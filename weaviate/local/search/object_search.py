@@ -102,9 +102,11 @@ class ObjectSearch:
         now = self.server.store.now()
         kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
         name = settings["deleteOn"]
-        is_search = self.near is not None or any(map(self.arguments.get, ("where", "bm25", "hybrid")))
+        # This is for other clients. Ours warns in advance, and its own lookups select no property.
+        is_search = self.near is not None or any(map(self.arguments.get, ("where", "hybrid")))
         left_out = self.collection.properties.keys() - returned.in_row - returned.in_hits
-        if len(kept) < len(results) and is_search and name in left_out:
+        is_partial = name in left_out and len(left_out) < len(self.collection.properties)
+        if len(kept) < len(results) and is_search and is_partial and not self.arguments.get("bm25"):
             self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
 

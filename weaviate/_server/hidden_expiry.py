@@ -1,0 +1,147 @@
+"""Which objects of a class with `filterExpiredObjects` have expired, and where the client learns that class's settings.
+
+`_query/workarounds/living_objects.py` applies this to queries, and `living_objects` to objects from the REST API.
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L939
+"""
+
+from __future__ import annotations
+
+import time
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import expiry_filter, expiry_property, properties_by_name, section
+from weaviate._core.objects import date_nanoseconds
+from weaviate._core.server_faults import EXPIRED_OBJECTS
+from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
+from weaviate._server.catalog import Catalog
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import ClassName, JsonObject
+
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+
+
+class Expiry(NamedTuple):
+    """The expired objects of a class at one moment: those whose `start` is at most `latest`, in milliseconds.
+
+    `start` is a date property or the name of a timestamp. An object without that date never expires.
+    """
+
+    definition: JsonObject
+    start: str
+    latest: int
+
+    @classmethod
+    def of(cls, definition: JsonObject, connection: BaseConnection) -> Expiry | None:
+        """Return what has expired now, or None if the class hides nothing, or if servers miscalculate its duration."""
+        ttl = TimeToLive.hiding(definition)
+        if ttl is None or ttl.is_too_long:
+            return None
+        now = connection.apis.local_time
+        return cls(definition, ttl.start, (time.time_ns() // 10**6 if now is None else now) - 1000 * ttl.seconds)
+
+    @property
+    def dates(self) -> list[str]:
+        """The properties that a query must select, so that the server hides the expired objects from its answer."""
+        return [] if self.start in TIMESTAMPS else [self.start]
+
+    @property
+    def latest_date(self) -> str:
+        """`latest` as the date of a filter."""
+        return (_EPOCH + timedelta(milliseconds=self.latest)).isoformat()
+
+    @property
+    def missing_index(self) -> str | None:
+        """The setting without which no filter can find the expired objects, or None if the class has it."""
+        if self.start in TIMESTAMPS:
+            is_off = section(self.definition, "invertedIndexConfig").get("indexTimestamps") is False
+            return "indexTimestamps" if is_off else None
+        item = properties_by_name(self.definition).get(self.start, {})
+        has_index = item.get("indexFilterable") is not False or item.get("indexRangeFilters")
+        return None if has_index else f"indexFilterable or indexRangeFilters on {self.start}"
+
+    def covers(self, item: JsonObject) -> bool:
+        """Return True if an object of the REST API has expired."""
+        if self.start in TIMESTAMPS:
+            return int(item[self.start.removeprefix("_")]) <= self.latest
+        nanoseconds = date_nanoseconds(section(item, "properties").get(self.start))
+        return nanoseconds is not None and nanoseconds <= self.latest * 10**6
+
+
+def current_definition(
+    connection: BaseConnection, name: str, declared: JsonObject, *, fresh: bool = False
+) -> Flow[JsonObject]:
+    """Return the server's definition of a class, or `declared`, that of its typed class, if it can't be read.
+
+    The server's duration counts, because a module with an older and shorter one would hide living objects. The result
+    is cached for a minute, also if the credentials may not read the class.
+    """
+    apis = connection.apis
+    if apis.may_be_mock and not apis.is_local_mode:  # a mock may not expect a lookup before a query that works
+        return declared
+    catalog = Catalog.of(connection)
+    key = "expiry", name, TimeToLive.hiding(declared)
+    known = catalog.recall(key)
+    if known.is_current and not fresh and apis.local_time is None:  # a response of local mode sets the clock
+        stored: JsonObject | None = known.value
+        return stored or declared
+    stamp = apis.stamp()
+    try:
+        stored = yield from catalog.recent_class(name, fresh=True)
+    except WeaviateBaseError:
+        stored = known.value
+    catalog.keep(key, stored, stamp)
+    return stored or declared
+
+
+def may_return_expired(
+    definition: JsonObject, root: str, arguments: Mapping[str, Any], selected: Collection[str]
+) -> bool:
+    """Return True if a server can answer a query by name with expired objects, in a class that hides them.
+
+    `root` is "Get" or "Aggregate", and `selected` has the names of the selected fields.
+    """
+    given = {name for name, value in arguments.items() if value is not None}
+    if any(section(arguments, name).get("depth") for name in ("bm25", "hybrid")):  # it gets the filter
+        return False
+    if root == "Aggregate" or "groupBy" in given:
+        return True
+    if (date := expiry_property(definition)) is None or date in selected:
+        return False
+    # A keyword search and a sort without a filter load whole objects, unless a message selects no property.
+    if "bm25" not in given and any(name.startswith(("ask", "hybrid", "near", "where")) for name in given):
+        return True
+    return not given.isdisjoint({"bm25", "sort"}) and properties_by_name(definition).keys().isdisjoint(selected)
+
+
+def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow[Expiry | None]:
+    """Return the objects to leave out of a read over the REST API, which hides none by itself. None means all stay.
+
+    Only a typed class hides objects. For a class name, local mode warns.
+    """
+    declared: JsonObject | None = getattr(class_name, "__expiring__", None) if connection.repairs else None
+    if class_name is None or (declared is None and connection.apis.local_time is None):
+        return None
+    name = class_name_of(class_name)
+    definition = yield from current_definition(connection, name, declared or {})
+    if declared is not None and EXPIRED_OBJECTS.is_in(connection.apis.release):
+        return Expiry.of(definition, connection)
+    if expiry_filter(definition) and connection.repairs:
+        Warnings.expired_objects_read(name)
+    return None
+
+
+def living_objects(
+    objects: list[JsonObject], class_name: ClassName | None, connection: BaseConnection
+) -> Flow[list[JsonObject]]:
+    """Return the objects of the REST API that a read of a class may show."""
+    expiry = yield from expiry_for(class_name, connection)
+    return objects if expiry is None else [item for item in objects if not expiry.covers(item)]
