@@ -73,6 +73,17 @@ def write_library(folder):
     codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
 
 
+def uses_memories(page):
+    return any("import memories" in code for _, code in blocks(page))
+
+
+def write_memories(folder):
+    """Generate the module of the guide to expiry. It is not part of `library`, which needs no setting of a server."""
+    [(_, schema)] = blocks(ROOT / "docs" / "guides" / "expiry.md", ("json",))
+    (folder / "memories.json").write_text("\n".join(schema))
+    codegen(["classes", "--strict", "--client", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
+
+
 def serve_with_stand_ins():
     models = {"vectorizer": HashingVectorizer(), "generator": echo_generator, "reranker": word_reranker}
     return serve(grpc_port=None, env={"BACKUP_FILESYSTEM_PATH": "backups"}, **models)
@@ -98,6 +109,9 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         request.getfixturevalue("ray_logs")
     if "import ray" in text or uses_library(page):
         server = request.getfixturevalue("local_server")
+    if uses_memories(page):
+        write_memories(tmp_path)
+        monkeypatch.syspath_prepend(tmp_path)
     if uses_library(page):
         write_library(tmp_path)
         monkeypatch.syspath_prepend(tmp_path)
@@ -116,7 +130,9 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
 @pytest.mark.tools
 def test_the_typed_guides_pass_mypy(tmp_path):
     write_library(tmp_path)
-    programs = {f"{page.stem.replace('-', '_')}_guide.py": page for page in GUIDES if uses_library(page)}
+    write_memories(tmp_path)
+    typed = [page for page in GUIDES if uses_library(page) or uses_memories(page)]
+    programs = {f"{page.stem.replace('-', '_')}_guide.py": page for page in typed}
     for name, page in programs.items():
         code = {start + offset: line for start, lines in blocks(page) for offset, line in enumerate(lines, 1)}
         (tmp_path / name).write_text("\n".join(code.get(number, "") for number in range(1, max(code) + 1)))

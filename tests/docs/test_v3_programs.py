@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.docs.test_examples import PAGES, ROOT, blocks, write_library
+from tests.docs.test_examples import PAGES, ROOT, blocks, write_library, write_memories
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer
 
@@ -81,6 +81,7 @@ def folder(tmp_path_factory):
     for path in PROGRAMS:
         (folder / path.name).write_text(path.read_text() + MYPY_DEFAULTS)
     write_library(folder)
+    write_memories(folder)
     (folder / "my_api.py").write_text("from weaviate_rest import AsyncRestApi as AsyncRestApi, RestApi as RestApi\n")
     (folder / "pyspark").mkdir()  # not part of the development packages
     (folder / "pyspark" / "__init__.py").touch()

@@ -211,21 +211,6 @@ def test_a_web_page_can_not_send_a_body_without_a_type():
         assert connection.getresponse().status == 415
 
 
-@pytest.mark.parametrize("query_api", ["graphql", "search"])
-def test_a_search_warns_if_a_server_needs_the_date_to_hide_expired_objects(query_api):
-    client = weaviate.Client(":memory:", additional_config=weaviate.Config(query_api=query_api))
-    settings = {"enabled": True, "deleteOn": "until", "filterExpiredObjects": True}
-    client.schema.create_class({"class": "A", "properties": [prop("until", "date")], "objectTtlConfig": settings})
-    client.data_object.create({"t": "old", "until": "2001-01-01T00:00:00Z"}, "A", vector=[1, 2])
-
-    def search(*properties):
-        return client.query.get("A", list(properties)).with_near_vector({"vector": [1, 2]}).do()["data"]["Get"]["A"]
-
-    assert search("t", "until") == []
-    with pytest.warns(weaviate.local.ProductionWarning, match="expired objects.*'until'"):
-        assert search("t") == []
-
-
 @pytest.mark.parametrize(
     ("given", "limit"), [({"bits": 1}, 512), ({"bits": 8}, 20), ({"bits": 1, "rescoreLimit": 7}, 7)]
 )

@@ -39,7 +39,7 @@ def record(folder: Path, checkout: Path) -> None:
     subprocess.run([sys.executable, HERE / "stored_pickles.py", folder], check=True)
     for page in [checkout / "README.md", *sorted(checkout.glob("docs/**/*.md"))]:
         text = page.read_text("utf-8")
-        if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp)", text, re.M):
+        if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp|memories)", text, re.M):
             folder.joinpath("pages").mkdir(exist_ok=True)
             shutil.copyfile(page, folder / "pages" / page.name)
     schema = shutil.copy(checkout / "docs" / "library.schema.json", folder / "pages")

@@ -75,23 +75,33 @@ class Count(Call):
         if self.search and self._needs_object_limit(self.search):
             query += f".with_object_limit({contents.maximum_results})"
         if self.group:
-            query += f".with_group_by_filter([{self.group!r}]).with_fields('groupedBy {{ value }}')"
+            query += f".with_group_by_filter([{self.group!r}])"
         if self.group and self.most_groups:
             query += f".with_limit({self.most_groups})"
-        if self.measured:
-            query += f".with_fields('{self.measured} {{ count sum }}')"
-        if self.frequent:
-            query += f".with_fields('{self.frequent} {{ topOccurrences {{ value occurs }} }}')"
+        query += self._typed_fields() if self.way == "typed" else self._fields()
         code = f"{start}{self._query('aggregate(NAME)')}\nresult = {self.way}(client, {query})"
         if self.group:  # groups of equal size come in any order
             code += "\nresult.sort(key=lambda group: group['groupedBy']['value'])"
         return code
+
+    def _fields(self) -> str:
+        fields = [
+            self.group and "groupedBy { value }",
+            self.measured and f"{self.measured} {{ count sum }}",
+            self.frequent and f"{self.frequent} {{ topOccurrences {{ value occurs }} }}",
+        ]
+        return "".join(f".with_fields({each!r})" for each in fields if each)
+
+    def _typed_fields(self) -> str:
+        metrics = [(self.measured, "count"), (self.measured, "sum"), (self.frequent, "top_occurrences()")]
+        return "".join(f".with_fields({self._properties([name])}[0].agg.{metric})" for name, metric in metrics if name)
 
     def _needs_object_limit(self, search: Search) -> bool:
         """Without one, a plain search within a distance may never end, and 1.39 refuses a hybrid one with alpha 1."""
         return search.arguments.get("alpha") == 1 or (search.kind == "near_vector" and self.way == "plain")
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        """By name, a count may have the expired objects or lack them."""
         rows = list(self.matches(before).values())
         living = [row for row in rows if row["_id"] not in before.expired]
         problem = self._figures_problem(result, rows, before)

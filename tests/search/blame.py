@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tests.search.aggregate_calls import Count
 from tests.search.calls import PlainDryRun, uuids_of
 from tests.search.plain_answers import conditions, filter_for
 
@@ -27,7 +28,7 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
     """Return the outcome of a read that is not right, and a text that explains it."""
     if ours.problem and call.is_announced(ours.problem, ours.warned):
         return "warned", f"the call {ours}"
-    contents = stage.contents()
+    contents = call.seen(stage.contents())
     plain = stage.plain_answer(call.plain(contents) if _lacks_workaround(ours) else call.best_plain(contents))
     listings = _plain_listings(stage, call)
     by_filter = frozenset[str]().union(*(each.wrong_objects for each in listings))
@@ -40,7 +41,13 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
     if is_same and plain and plain.is_right:
         # Two faults of the server have canceled out, as an object too many and a missing one do in a count.
         shown = [*listings, stage.plain_answer(call.plain_search(contents))]
+        if (search := call.plain_search(contents)) and contents.rows != stage.contents().rows:
+            # Or the fault has struck only expired objects, as an offset does that skips them.
+            living = filter_for(contents.matches(call.where).values())
+            shown.append(stage.plain_answer(replace(search, sent_where=living)))
         plain = next((each for each in shown if each and each.problem), plain)
+    if is_same and plain and plain.is_right and isinstance(call, Count):
+        plain = replace(plain, problem=call.problem(plain.result, contents, contents))  # by the same standard
     return outcome_of(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
 
 
@@ -59,7 +66,7 @@ def _misjudged(stage: Stage, call: Call, ours: Answer, disputed: frozenset[str])
         # A workaround may put some of these objects right. A page or a count does not show which.
         remaining = stage.answer(replace(call.listing(contents), way="built")).wrong_objects
         choices += [disputed & ours.wrong_objects, disputed & remaining]
-    if call.where and contents.expired:
+    if call.where and call.seen(contents).expired:
         expired = _misjudged_expired(stage, call.where)
         choices += [each | expired for each in choices]
     return list(dict.fromkeys(choices))
@@ -89,15 +96,18 @@ def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, disputed: fr
 
     A search that the server gets wrong has other wrong objects after a workaround has repaired its filter.
     """
-    contents = stage.contents()
+    contents = call.seen(stage.contents())
     search = call.plain_search(contents)
     if search is None or ours.error:
         return False
     for misjudged in _misjudged(stage, call, ours, disputed):
         matches = replace(contents, misjudged=misjudged).matches(call.where)
-        listed = call.where and filter_for(matches.values())
+        is_filtered = call.where or contents.rows != stage.contents().rows
+        listed = (is_filtered or None) and filter_for(matches.values())
         found = stage.answer(replace(search, sent_where=listed), stage.other)
-        problem = found.error or call.problem_given(ours.result, found.result, contents)
+        # A hybrid aggregate may ignore its filter, and so count expired objects too.
+        known = stage.contents() if isinstance(call, Count) else contents
+        problem = found.error or call.problem_given(ours.result, found.result, known)
         if not problem or call.is_announced(problem, ours.warned):
             return True
     return False

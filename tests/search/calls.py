@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar
 
-from tests.search.drawn_classes import EXPIRY_DATE
+from tests.search.drawn_classes import TIMESTAMPS, hiding_date
 from tests.search.plain_answers import in_order, numbers_of, page_problem, set_problem, sort_keys
 from tests.search.program_parts import uid
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
     from tests.search.plain_answers import Contents, Row, Sort
 
@@ -29,7 +29,7 @@ VALUE_KEYS = {
 class Call:
     where: Row | None = None
     way: str = "built"
-    """The function of `program_parts.py` that sends a query."""
+    """The function of `program_parts.py` that sends a query. With "typed", the call uses a generated class."""
     sent_where: Row | None = None
     """A filter that a query sends in place of `where`. The result is still checked against `where`."""
     writes: ClassVar[bool] = False
@@ -39,6 +39,10 @@ class Call:
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         raise NotImplementedError
+
+    def seen(self, contents: Contents) -> Contents:
+        """Return the class by which the call is judged. For a typed call, expired objects don't exist."""
+        return contents.living if self.way == "typed" else contents
 
     def matches(self, contents: Contents) -> dict[str, Row]:
         """Return the rows that the call is about, by uuid."""
@@ -79,9 +83,14 @@ class Call:
         if self.where and not self.writes:
             yield replace(self, where=None)
 
+    def _properties(self, names: Iterable[str]) -> str:
+        return f"typed_properties(Model, {list(names)})" if self.way == "typed" else str(list(names))
+
     def _query(self, start: str, where: str | None = None) -> str:
         lines = [f"query = client.query.{start}"]
-        if where or self.where:
+        if self.way == "typed":
+            lines = ["Model = typed_class(other, NAME)", lines[0].replace("(NAME", "(Model")]
+        if where or self.sent_where or self.where:
             lines.append(f"query.with_where({where or self.sent_where or self.where})")
         lines.append("if TENANT:\n    query.with_tenant(TENANT)")
         return "\n".join(lines)
@@ -111,7 +120,7 @@ class Get(Call):
             yield replace(self, returned=())
 
     def _get(self, where: str | None = None) -> str:
-        code = self._query(f"get(NAME, {list(self.returned)}).with_additional('id')", where)
+        code = self._query(f"get(NAME, {self._properties(self.returned)}).with_additional('id')", where)
         if self.sort:
             code += f"\nquery.with_sort({[{'path': [name], 'order': order} for name, order in self.sort]})"
         return code
@@ -126,7 +135,7 @@ class Get(Call):
             wanted = {name: stored.get(name) for name in self.returned} | {"_additional": {"id": key}}
             if stored and row != wanted:
                 return f"has another row: {row}, not {wanted}"
-            if key in contents.expired and EXPIRY_DATE in self.returned:
+            if key in contents.expired and hiding_date(contents.definition) in (*self.returned, *TIMESTAMPS):
                 return f"has an expired object: {row}"
         return None
 
@@ -226,6 +235,32 @@ class OffsetWalk(Get):
 
 
 @dataclass(frozen=True, kw_only=True)
+class CursorWalk(Get):
+    """All objects of a typed class in the order of their uuids: a first page, and then a cursor."""
+
+    limit: int
+    sort: Sort = (("_id", "asc"),)
+
+    def simpler(self) -> Iterator[Call]:
+        return iter(())
+
+    def plain(self, contents: Contents) -> Call | None:
+        return self.listing(contents)
+
+    def code(self, contents: Contents) -> str:
+        return (
+            f"{replace(self, sort=())._get()}\n"
+            f"result = page = {self.way}(client, query.with_limit({self.limit}))\n"
+            f"while len(page) == {self.limit}:\n"
+            f"    page = {self.way}(client, query.with_after(page[-1]['_additional']['id']))\n"
+            "    result = result + page"
+        )
+
+    def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
+        return self._walk_problem(result, before.rows, before)
+
+
+@dataclass(frozen=True, kw_only=True)
 class KeyWalk(Get):
     """All pages by key. `where` is a range on the key, whose bound moves to the last value of each page.
 
@@ -271,6 +306,10 @@ class Job(Call):
 class Reader(Job):
     options: Row
 
+    def _arguments(self) -> str:
+        subject = "typed_class(other, NAME)" if self.way == "typed" else "NAME"
+        return f"{subject}, where={self.where}, tenant=TENANT{_named(self.options)}"
+
     def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
         return {item["id"] for item in result} ^ self.matches(before).keys()
 
@@ -288,9 +327,8 @@ class Reader(Job):
 @dataclass(frozen=True, kw_only=True)
 class Iterate(Reader):
     def code(self, contents: Contents) -> str:
-        return (
-            f"result = list(client.data_object.iterate(NAME, where={self.where}, tenant=TENANT{_named(self.options)}))"
-        )
+        item = "stored_form(each)" if self.way == "typed" else "each"
+        return f"result = [{item} for each in client.data_object.iterate({self._arguments()})]"
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         found = [item["id"] for item in result]
@@ -302,7 +340,7 @@ class Iterate(Reader):
 @dataclass(frozen=True, kw_only=True)
 class Export(Reader):
     def code(self, contents: Contents) -> str:
-        return f"result = client.data_object.export(NAME, where={self.where}, tenant=TENANT{_named(self.options)}).to_dicts()"
+        return f"result = client.data_object.export({self._arguments()}).to_dicts()"
 
 
 def _named(options: Row) -> str:
@@ -314,7 +352,7 @@ def values_of(row: Row) -> Row:
     return {name: value for name, value in row.items() if value not in (None, []) and name not in _METADATA}
 
 
-_METADATA = ("_id", "_creationTimeUnix")
+_METADATA = ("_id", *TIMESTAMPS)
 
 
 # Writes
@@ -335,6 +373,11 @@ class Write(Job):
     def meant(self, contents: Contents) -> set[str]:
         """Return the uuids of the objects that the call may touch."""
         return set(contents.matches(self.where))
+
+    def _with_expired(self, contents: Contents) -> set[str]:
+        """Return what a delete may reach. No search of an area finds its expired objects, and they count as deleted."""
+        has_area = "WithinGeoRange" in repr(self.where)
+        return set(contents.matches(self.where)) | (contents.expired if has_area else set())
 
     def reached(self, result: Any, before: Contents, after: Contents) -> set[str]:
         """Return the uuids of the objects that the call has touched."""
@@ -360,6 +403,9 @@ class Write(Job):
 class Delete(Write):
     repeats: bool
 
+    def meant(self, contents: Contents) -> set[str]:
+        return self._with_expired(contents)
+
     def plain(self, contents: Contents) -> Call | None:
         # A dry run does not list the objects of a read-only shard.
         is_listed_whole = len(contents.rows) < contents.maximum_results and not self.may_fail
@@ -377,6 +423,9 @@ class Delete(Write):
 class DryRun(Write):
     """A delete that only lists its objects. It tries the workarounds for writes, and leaves the class for later calls."""
 
+    def meant(self, contents: Contents) -> set[str]:
+        return self._with_expired(contents)
+
     def plain(self, contents: Contents) -> Call | None:
         return PlainDryRun(where=self.where)
 
@@ -390,7 +439,8 @@ class DryRun(Write):
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         if changed := touched(before, after):
             return f"changes objects: {numbers_of(changed, before)}"
-        return set_problem(sorted(self.reached(result, before, after)), self.matches(before), before)
+        meant = {key: before.rows[key] for key in self.meant(before)}
+        return set_problem(sorted(self.reached(result, before, after)), meant, before)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,7 +6,6 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.aggregate_calls import Count
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import RANGES, conditions, name_of
@@ -98,14 +97,6 @@ class Circumstances:
     def searches_vectors_in(self, index: str) -> bool:
         search = getattr(self.call, "search", None)
         return search is not None and search.uses_vectors and self.contents.definition["vectorIndexType"] == index
-
-    def groups_expired_with_others(self) -> bool:
-        """Return True if a group of a search has both expired objects and others."""
-        if not isinstance(self.call, Groups):
-            return False
-        values = {key: row.get(self.call.group) for key, row in self.call.matches(self.contents).items()}
-        of_expired = [value for key, value in values.items() if key in self.contents.expired]
-        return any(value in of_expired for key, value in values.items() if key not in self.contents.expired)
 
     def rescore_limit(self) -> int:
         return self.contents.definition["vectorIndexConfig"]["rq"]["rescoreLimit"]
@@ -348,17 +339,10 @@ KNOWN_FAULTS = [
         outcomes=("worse than plain",),
         symptom="the call repeats objects.*, with a warning; the plain request",
     ),
-    KnownFault(
-        "a group with an expired object",
-        "the server removes a whole group if its first hit has expired",
-        lambda given, _: given.groups_expired_with_others(),
-        symptom="lacks objects",
-        is_noted_locally=False,
-    ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
 
-BROKEN_GEO_INDEX = re.compile("insert into geo index: .* no usable entrypoint")
+BROKEN_GEO_INDEX = re.compile("insert into geo index: .* no (usable|valid) entrypoint")
 """The error with which a plain write now and then fails after objects with coordinates were deleted or replaced."""
 
 
@@ -388,7 +372,7 @@ def suspect(given: Circumstances) -> str:
         "length after an update without new tokens": given.any_is("same tokens", lengths),
         "only a range index": given.has_only_range_index(given.names()),
         "a filter by uuids in upper case": "upper case" in given.facts and "_id" in given.names(),
-        "expired objects": bool(given.contents.expired) and not isinstance(call, Count),
+        "expired objects": bool(given.contents.expired),
         "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page),
     }
     guess = next((name for name, applies in suspects.items() if applies), None)

@@ -10,6 +10,7 @@ from tests.search.aggregate_calls import Count
 from tests.search.calls import (
     DEFAULT_LIMIT,
     VALUE_KEYS,
+    CursorWalk,
     Delete,
     DryRun,
     Export,
@@ -20,7 +21,7 @@ from tests.search.calls import (
     Page,
     Update,
 )
-from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value
+from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value, hiding_date
 from tests.search.exact_calls import with_exact
 from tests.search.plain_answers import RANGES
 from tests.search.program_parts import uid
@@ -189,7 +190,15 @@ class Calls:
         self.fits_one_answer = 2 * size + 10 < server.maximum_results
 
     def read(self) -> Call:
-        return self._maybe_exact(self._reader() if self.server.mostly_exact else self._any_read())
+        call = self._reader() if self.server.mostly_exact else self._any_read()
+        return self._maybe_exact(self._maybe_typed(call) if hiding_date(self.definition) else call)
+
+    def _maybe_typed(self, call: Call) -> Call:
+        """By name, a page of only expired objects has no last key, and a server's groups follow their first hit."""
+        if self.draw.random() < 0.05:
+            return CursorWalk(way="typed", returned=self._returned(), limit=self.draw.choice([3, 5, 15]))
+        needs_rule = isinstance(call, Groups | KeyWalk)
+        return replace(call, way="typed") if not call.writes and (needs_rule or self.draw.random() < 0.7) else call
 
     def write(self, *, may_fail: bool = False) -> Call:
         return self._maybe_exact(self._any_write(may_fail=may_fail))
@@ -300,8 +309,6 @@ class Calls:
         return search and Nearby(**self._query(), returned=self._returned(), search=search, boost=boost)
 
     def _key_walk(self) -> Call:
-        if "objectTtlConfig" in self.definition:  # a page of only expired objects has no last key
-            return self._offset_walk()
         where = self.filters.range()
         name = where["path"][0]
         if name != "n":

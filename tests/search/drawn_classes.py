@@ -25,6 +25,8 @@ class Abilities:
     """True if nearly all reads should be keyword, hybrid and vector searches."""
     mostly_exact: bool = False
     """True if nearly all calls should have `exact=True`."""
+    mostly_expiring: bool = False
+    """True if every class should have a time to live."""
 
     def since(self, version: str) -> bool:
         return self.version >= version
@@ -90,6 +92,7 @@ WORDS = ["sea", "Sea", "seal", "salt", "tide", "reef", "café", "cafe"]
 WITHOUT_WORDS = ["?", "-", "\N{THUMBS UP SIGN}"]
 PLACES = [{"latitude": 10 * number + 10, "longitude": 5} for number in range(4)]
 EXPIRY_DATE = "until"
+TIMESTAMPS = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 PAST = "2001-01-01T00:00:00Z"
 FUTURE = "2201-01-01T00:00:00Z"
 
@@ -114,15 +117,23 @@ def draw_class(draw: Random, server: Abilities) -> Row:
         "vectorIndexType": draw.choice(_vector_indexes(server)),
     }
     definition |= _draw_partitions(draw, server)
-    if server.since("1.39") and server.has_own_process and draw.random() < 0.2:
-        properties.append({"name": EXPIRY_DATE, "dataType": ["date"]})
+    if server.since("1.39") and server.has_own_process and (draw.random() < 0.2 or server.mostly_expiring):
+        has_range_index = draw.random() < 0.3
+        indexes = {"indexRangeFilters": has_range_index, "indexFilterable": not has_range_index or draw.random() < 0.5}
+        properties.append({"name": EXPIRY_DATE, "dataType": ["date"], **indexes})
         definition["objectTtlConfig"] = {
             "enabled": True,
-            "deleteOn": draw.choice([EXPIRY_DATE] * 5 + ["_creationTimeUnix"]),
+            "deleteOn": draw.choice([EXPIRY_DATE, EXPIRY_DATE, *TIMESTAMPS]),
             "defaultTtl": draw.choice([3600, 86_400]),
-            "filterExpiredObjects": draw.random() < 0.75,
+            "filterExpiredObjects": draw.random() < 0.9,
         }
     return definition
+
+
+def hiding_date(definition: Row) -> str | None:
+    """Return the property or the timestamp by which a class hides its expired objects, or None."""
+    settings = definition.get("objectTtlConfig") or {}
+    return settings["deleteOn"] if settings.get("filterExpiredObjects") else None
 
 
 def _vector_indexes(server: Abilities) -> list[str]:

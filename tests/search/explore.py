@@ -7,6 +7,7 @@
     python -m tests.search.explore --case 100017
     python -m tests.search.explore --local
     python -m tests.search.explore --only python --searches
+    python -m tests.search.explore --only python --expiry
     python -m tests.search.explore --only python --first --shrink 0
     python -m tests.search.explore --record
 
@@ -17,6 +18,7 @@ calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.
 * Where it is wrong, the client gets no other objects wrong.
 * No write reaches an object that its filter does not mean.
 * Reported counts are true.
+* A typed read, and a search with a depth, give what they would give if the expired objects were deleted.
 * Local mode answers as the client does on the server, or one of them warns. Every fourth case checks this.
 
 In most cases, the client has lower thresholds (`lowered_thresholds.py`), so that small classes take the paths of large
@@ -140,6 +142,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
     parser.add_argument("--searches", action="store_true", help="draw mostly keyword, hybrid and vector searches")
+    parser.add_argument("--expiry", action="store_true", help="draw only classes whose objects expire")
     parser.add_argument("--first", action="store_true", help="stop at the first finding")
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()
@@ -171,6 +174,7 @@ def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
     version = LOCAL_VERSION if arguments.local else arguments.version
     abilities = Abilities(version, arguments.maximum_results, arguments.async_indexing, not arguments.as_in_tests)
     abilities = replace(abilities, mostly_searches=arguments.searches, mostly_exact=arguments.exact)
+    abilities = replace(abilities, mostly_expiring=arguments.expiry)
     if arguments.local:
         yield Exploration(None, abilities)
         return

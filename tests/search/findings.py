@@ -110,6 +110,8 @@ class Exploration:
             options.append("--exact")
         if not server.has_own_process:
             options.append("--as-in-tests")
+        if server.mostly_expiring:
+            options.append("--expiry")
         if server.mostly_searches:
             options.append("--searches")
         return f"python -m tests.search.explore {' '.join(options)}"
@@ -225,10 +227,12 @@ def program(verdict: Verdict) -> str:
     if verdict.case.has_low_thresholds:
         body = f"lowered({LOWERED})\n{body}"
     if verdict.case.hides_definitions:
-        body = f"without_definitions().start()\n{body}"
+        body = f"hidden = without_definitions()\n{body}"
     parts: dict[str, str] = {}
     for name, function in reversed(vars(program_parts).items()):
-        if inspect.isfunction(function) and re.search(rf"(?<![\w.]){name}\(", body + "".join(parts.values())):
+        if inspect.isfunction(inspect.unwrap(function)) and re.search(
+            rf"(?<![\w.]){name}\(", body + "".join(parts.values())
+        ):
             parts[name] = inspect.getsource(function)
     start = (
         f"NAME = 'Case{verdict.case.seed}'\n"
@@ -237,6 +241,5 @@ def program(verdict: Verdict) -> str:
         "other.schema.delete_class(NAME)"
     )
     end = "print(result)" if isinstance(verdict.case.steps[-1], Call) else ""
-    return "\n".join(
-        ["import contextlib, sys, time, unittest.mock, uuid, weaviate\n", *reversed(parts.values()), start, body, end]
-    )
+    imports = "import contextlib, functools, json, sys, time, unittest.mock, uuid, weaviate\n"
+    return "\n".join([imports, *reversed(parts.values()), start, body, end])

@@ -10,17 +10,32 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import TYPE_CHECKING, Any
 
+from tests.search.calls import Call
 from tests.search.drawn_calls import Calls, has_index, type_of
-from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS, draw_class, draw_property, draw_row
+from tests.search.drawn_classes import (
+    DATA_TYPES,
+    NUMERIC,
+    TIMESTAMPS,
+    WITHOUT_WORDS,
+    draw_class,
+    draw_property,
+    draw_row,
+    hiding_date,
+)
+from tests.search.search_calls import DepthWalk
 
 if TYPE_CHECKING:
-    from tests.search.calls import Call
     from tests.search.drawn_classes import Abilities
     from tests.search.plain_answers import Row
 
 RESTART = "restart()"
 FLUSH = "wait_for_flush()"
 CREATE = "other.schema.create_class({'class': NAME} | DATA)"
+
+EXPIRE = "expire_up_to(client, NAME, BORDER)"
+
+EXPIRY_GAP = 4
+"""The seconds between the last object that has expired by a timestamp, and the first that has not."""
 
 RESCORE_LIMIT = 110
 """A limit for the results of an hfresh index that the largest classes exceed."""
@@ -56,13 +71,13 @@ class Case:
 def draw_case(seed: int, server: Abilities) -> Case:
     draw = Random(seed)
     query_api = draw.choice(["graphql", "search", "auto"] if server.since("1.39") else ["graphql", "auto"])
-    return Case(
-        seed,
-        query_api,
-        has_low_thresholds=draw.random() < 0.8,
-        steps=tuple(History(draw, server).draw_steps()),
-        hides_definitions=draw.random() < 0.15,
-    )
+    has_low_thresholds = draw.random() < 0.8
+    steps = History(draw, server).draw_steps()
+    hides_definitions = draw.random() < 0.15
+    if hides_definitions and any(isinstance(step, Call) and step.way == "typed" for step in steps):
+        # Without the definition, only a typed class tells a search with a depth that objects expire.
+        steps = [replace(step, way="typed") if isinstance(step, DepthWalk) else step for step in steps]
+    return Case(seed, query_api, has_low_thresholds, hides_definitions, tuple(steps))
 
 
 class History:
@@ -133,6 +148,7 @@ class History:
         if self.definition["vectorIndexType"] == "hfresh" and self.draw.random() < 0.5:
             self.size = 220
             self.definition["vectorIndexConfig"] = {"rq": {"rescoreLimit": RESCORE_LIMIT}}
+        before += "BORDER = 0\n" * bool(before)
         template = f"{before}{CREATE}\nTENANT = None"
         has_tenants = "multiTenancyConfig" in self.definition
         if has_tenants:
@@ -142,6 +158,18 @@ class History:
         if has_tenants:
             self.steps.append(Step("write(other, NAME, 'neighbor', DATA)", self._rows(range(4))))
         self._write(range(self.size))
+        if hiding_date(self.definition) in TIMESTAMPS:
+            self._let_expire()
+
+    def _let_expire(self) -> None:
+        """Let the stored objects expire, and write most of them again. `Stage` keeps the duration at that border."""
+        self.steps.append(Step("BORDER = time.time()"))
+        self.steps.append(Step(FLUSH, facts=("flushed",)))
+        self.steps.append(Step(f"time.sleep(max(BORDER + {EXPIRY_GAP} - time.time(), 0))"))
+        numbers = self.draw.sample(range(self.size), self.size * 3 // 4)
+        if hiding_date(self.definition) == "_creationTimeUnix":
+            self.steps.append(Step("remove(other, NAME, TENANT, DATA)", numbers[:10]))
+        self._write(numbers)
 
     def _recreate(self) -> None:
         self._create("other.schema.delete_class(NAME)\n")

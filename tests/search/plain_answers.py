@@ -5,12 +5,12 @@ from __future__ import annotations
 import operator
 import re
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from tests.search.drawn_classes import PAST
+from tests.search.drawn_classes import PAST, TIMESTAMPS, hiding_date
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -31,7 +31,7 @@ RANGES = {
 class Contents:
     """A class and its objects, as the plain REST list returns them.
 
-    A row has the properties of an object, and its `_id` and `_creationTimeUnix`.
+    A row has the properties of an object, and its `_id` and its two timestamps.
     """
 
     definition: Row
@@ -41,6 +41,8 @@ class Contents:
     maximum_results: int
     misjudged: frozenset[str] = frozenset()
     """The objects for which every filter gives the opposite result. They let a check follow a fault of the server."""
+    border: float = 0
+    """The time up to which objects have expired, if they expire by a timestamp."""
 
     @cached_property
     def properties(self) -> dict[str, Row]:
@@ -52,11 +54,16 @@ class Contents:
 
     @cached_property
     def expired(self) -> set[str]:
-        """The objects that the server hides, and has not yet deleted. An answer may have them or lack them."""
-        settings = self.definition.get("objectTtlConfig") or {}
-        if not settings.get("filterExpiredObjects"):
-            return set()
-        return {key for key, row in self.rows.items() if row.get(settings["deleteOn"]) == PAST}
+        """The objects that the server hides, and has not yet deleted. A read by name may have them or lack them."""
+        date = hiding_date(self.definition)
+        if date in TIMESTAMPS:
+            return {key for key, row in self.rows.items() if int(row[date]) <= 1000 * self.border}
+        return {key for key, row in self.rows.items() if row.get(date) == PAST}
+
+    @cached_property
+    def living(self) -> Contents:
+        """The class as it would be if its expired objects were deleted."""
+        return replace(self, rows={key: row for key, row in self.rows.items() if key not in self.expired})
 
     def matches(self, where: Row | None) -> dict[str, Row]:
         """Return the rows that a filter means, by uuid."""

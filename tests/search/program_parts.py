@@ -1,6 +1,8 @@
 """The functions that drawn programs call. A printed program includes the source of those that it needs."""
 
 import contextlib
+import functools
+import json
 import time
 import unittest.mock
 import uuid
@@ -93,7 +95,7 @@ def without_definitions():
     def find_class(*_, **__):
         yield from ()
 
-    return unittest.mock.patch("weaviate._query.look_ups.find_class", find_class)
+    return lowered({f"weaviate.{name}.find_class": find_class for name in ("_query.look_ups", "_server.hidden_expiry")})
 
 
 def wait_for_flush():
@@ -103,6 +105,41 @@ def wait_for_flush():
 
 def restart():
     input("Restart the server, then press Enter: ")
+
+
+def expire_up_to(client, name, border):
+    """Set the duration so that the objects from before the time `border` have expired, but none written 4 s later."""
+    seconds = int(time.time() - border)
+    if seconds != client.schema.get(name)["objectTtlConfig"]["defaultTtl"]:
+        client.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": seconds}})
+
+
+@functools.lru_cache(64)
+def generated_class(definition):
+    from weaviate_codegen.classes.module import module
+    from weaviate_codegen.classes.schema import read_schema
+
+    (item,) = classes = read_schema({"classes": [json.loads(definition)]}, {})
+    variables = {"__name__": "drawn"}
+    exec(module(classes), variables)
+    return variables[item.identifier]
+
+
+def typed_class(client, name):
+    """Return the class of a module that is generated from the server's definition."""
+    return generated_class(json.dumps(client.schema.get(name)))
+
+
+def typed_properties(model, names):
+    from weaviate.classes.record import properties_of
+
+    return [getattr(model, properties_of(model)[name].attribute) for name in names]
+
+
+def stored_form(item):
+    """Return a typed object in the form of the REST API."""
+    properties = {name: value for name, value in item.to_dict().items() if name != "_additional"}
+    return {"id": str(item.uuid), "properties": properties}
 
 
 def rows_of(answer):
@@ -115,6 +152,10 @@ def rows_of(answer):
 
 def built(client, query):
     return rows_of(query.do())
+
+
+def typed(_client, query):
+    return [row.to_dict() for row in query.do()]
 
 
 def raw(client, query):

@@ -44,6 +44,9 @@ class DepthWalk(SearchCall):
         if self.group:
             yield replace(self, group=None)
 
+    def seen(self, contents: Contents) -> Contents:
+        return contents if self.way == "plain" else contents.living
+
     def code(self, contents: Contents) -> str:
         get = f"{self._start(contents)}query.with_additional('score')\n"
         if self.way == "plain":
@@ -62,7 +65,8 @@ class DepthWalk(SearchCall):
             f"result['total'] = {self.way}(client, query)[0]['meta']['count']"
         )
         if self.group:
-            facets = f"query.with_group_by_filter([{self.group!r}]).with_fields('groupedBy {{ value }}')"
+            facets = f"query.with_group_by_filter([{self.group!r}])"
+            facets += "" if self.way == "typed" else ".with_fields('groupedBy { value }')"
             code += f"\nresult['facets'] = {self.way}(client, {facets})"
         return code
 
@@ -82,9 +86,9 @@ class DepthWalk(SearchCall):
         scores = [float(row["_additional"]["score"]) for row in result["rows"]]
         if any(later > earlier + 1e-6 for earlier, later in pairwise(scores)):
             return f"is not in order: {numbers_of(found, before)}"
-        if not len(found) <= result.get("total", len(found)) <= min(len(found) + expired, most):
+        if result.get("total", len(found)) != len(found):
             return f"has another total: {result.get('total')}, but its pages have {len(found)} objects"
-        if "facets" in result and not expired:
+        if "facets" in result:
             facets = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result["facets"]}
             counted = Counter(matches[key][self.group] for key in found if self.group in matches[key])
             if facets != counted:

@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+import time
 import warnings
 from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
 
 import weaviate
 from tests.search import program_parts
 from tests.search.calls import Call
-from tests.search.histories import Step
+from tests.search.drawn_classes import TIMESTAMPS
+from tests.search.histories import EXPIRE, EXPIRY_GAP, Step
 from tests.search.lowered_thresholds import LOWERED
 from tests.search.plain_answers import Contents
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.local.server_settings import Settings
 
 if TYPE_CHECKING:
     from tests.search.drawn_classes import Abilities
@@ -33,6 +38,7 @@ def settings_of(server: Abilities) -> dict[str, str]:
         "ASYNC_INDEXING": str(server.async_indexing).lower(),
         "DISTRIBUTED_TASKS_SCHEDULER_TICK_INTERVAL_SECONDS": "1",
         "OBJECTS_TTL_DELETE_SCHEDULE": "@every 8760h",
+        "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s",
         "PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1",  # servers sort in another way once they have files
         "QUERY_MAXIMUM_RESULTS": str(server.maximum_results),
         "RUNTIME_REINDEX_ENABLED": "true",
@@ -75,11 +81,15 @@ class Stage:
         if url is None:  # local mode builds no index in place
             self.variables["build_index"] = program_parts.add_index
         self._contents: Contents | None = None
+        self.was_too_slow = False
+        """True if more objects may have expired during a call."""
 
     def connect(self) -> weaviate.Client:
         if self.url:
             return weaviate.Client(self.url, additional_config=weaviate.Config(query_api=self.query_api))
-        return weaviate.Client(":memory:", production_schema=True)
+        like_server = partial(Settings, minimum_ttl=0, expiry_interval=10**6)
+        with patch("weaviate.local.server.Settings", like_server):
+            return weaviate.Client(":memory:", production_schema=True)
 
     def close(self) -> None:
         with self.client, self.other, suppress(WeaviateBaseError):
@@ -92,19 +102,23 @@ class Stage:
 
     def _execute(self, code: str, client: weaviate.Client) -> Any:
         self.variables |= {"client": client, "result": None}
-        hidden = program_parts.without_definitions() if self.hides_definitions else nullcontext()
-        with program_parts.lowered(self.thresholds), hidden, redirect_stdout(None):  # batches print their failures
+        hiding = program_parts.without_definitions if self.hides_definitions else nullcontext
+        with program_parts.lowered(self.thresholds), hiding(), redirect_stdout(None):  # batches print their failures
             exec(code, self.variables)
         return self.variables["result"]
 
     def answer(self, call: Call, client: weaviate.Client | None = None) -> Answer:
-        before = self.contents()
+        before = call.seen(self.contents())
         result = error = None
+        if self.variables.get("BORDER"):
+            self._execute(EXPIRE, client or self.client)
+        start = time.monotonic()
         with warnings.catch_warnings(record=True, action="always") as caught:
             try:
                 result = self._execute(call.code(before), client or self.client)
             except Exception as raised:
                 error = f"{type(raised).__name__}: {raised}"
+        self.was_too_slow |= bool(self.variables.get("BORDER")) and time.monotonic() - start > EXPIRY_GAP - 1.5
         if call.writes:
             self._contents = None
         texts = (str(each.message) for each in caught if issubclass(each.category, UserWarning))
@@ -122,7 +136,8 @@ class Stage:
             definition = self.other.rest.schema.objects_get(self.name).to_dict()
             tenant = self.variables["TENANT"]
             neighbors = self._list("neighbor") if tenant else {}
-            self._contents = Contents(definition, self._list(tenant), neighbors, self.server.maximum_results)
+            rows, border = self._list(tenant), self.variables.get("BORDER", 0)
+            self._contents = Contents(definition, rows, neighbors, self.server.maximum_results, border=border)
         return self._contents
 
     def _list(self, tenant: str | None) -> dict[str, Row]:
@@ -133,6 +148,6 @@ class Stage:
         while objects := self.other.rest.objects.list(**options).to_dict().get("objects"):
             for item in objects:
                 key = item["id"].lower()
-                rows[key] = item["properties"] | {"_id": key, "_creationTimeUnix": str(item["creationTimeUnix"])}
+                rows[key] = item["properties"] | {"_id": key} | {name: str(item[name[1:]]) for name in TIMESTAMPS}
             options["after"] = key
         return rows

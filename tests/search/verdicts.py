@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
@@ -11,7 +10,7 @@ from tests.search.blame import OTHERWISE_WRONG, WORSE, WRONG, blame, is_explaine
 from tests.search.calls import Call, uuids_of, values_of
 from tests.search.causes import BROKEN_GEO_INDEX, Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
-from tests.search.histories import CREATE, FLUSH, RESTART, Step
+from tests.search.histories import CREATE, EXPIRE, FLUSH, RESTART, Step
 from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of, with_empty_token
 from tests.search.stage import Answer, Stage
 from weaviate.exceptions import WeaviateBaseError
@@ -31,9 +30,6 @@ LOCAL = "local mode differs"
 FAILED_STEP = "history failed"
 FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, OTHERWISE_WRONG, STALE, WRONG, LOCAL, FAILED_STEP)
 """The outcomes that fail a run, the worst first."""
-
-LOCAL_CLEAN_UP = 50
-"""The seconds after which local mode is no longer compared for a class with expiry. It cleans up after a minute."""
 
 
 @dataclass(frozen=True)
@@ -60,7 +56,6 @@ class Run:
         self.only_last = only_last
         is_like_local = server.since(LOCAL_VERSION) and server.maximum_results == 10_000
         self.with_local = with_local and url is not None and is_like_local
-        self._start = 0.0
         self.verdicts: list[Verdict] = []
         self._facts: set[str] = set()
         self._codes: list[str] = []
@@ -69,7 +64,6 @@ class Run:
 
     def steps(self) -> Iterator[str]:
         """Run the case. Yields `RESTART` and `FLUSH`, which the caller carries out for many cases at once."""
-        self._start = time.monotonic()
         with ExitStack() as stack:
             self._stage = Stage(self.url, self.case, self.server)
             stack.callback(self._stage.close)
@@ -136,15 +130,18 @@ class Run:
         if self.only_last and index < len(self.case.steps) - 1:
             for stage in filter(None, [self._stage, self._twin]):
                 stage.answer(call)
-            self._codes.append(call.code(before))
+            self._codes.append(call.code(call.seen(before)))
             return
         if self._twin and _values(self._twin.contents()) != _values(before):
             self._twin = None  # after a wrong write, or one to a read-only shard, which has other objects there
+        stages = [*filter(None, [self._stage, self._twin])]
+        for stage in stages:
+            stage.was_too_slow = False
         outcome, text = self._judge(call)
-        if "objectTtlConfig" in before.definition and time.monotonic() - self._start > LOCAL_CLEAN_UP:
-            self._twin = None
-            if outcome in FINDINGS and (self.url is None or outcome == LOCAL):
-                outcome = "too late for local mode"
+        if outcome in FINDINGS and any(stage.was_too_slow for stage in stages):
+            outcome = "too slow for its time to live"
+        if before.border:
+            self._codes.append(EXPIRE)
         shown = call
         if outcome in (WORSE, OTHERWISE_WRONG, WRONG, LOCAL) and not call.writes:
             shown, text = self._simplest(call, outcome, text)
@@ -155,10 +152,12 @@ class Run:
             outcome = LOCAL if is_local_kinder and not self._has_new_index() else f"known: {fault.name}"
         if outcome in FINDINGS:
             case = self.case.with_steps([*self.case.steps[:index], shown])
-            self.verdicts.append(Verdict(outcome, suspect(given), text, case, [*self._codes, shown.code(before)]))
+            self.verdicts.append(
+                Verdict(outcome, suspect(given), text, case, [*self._codes, shown.code(shown.seen(before))])
+            )
         else:
             self.verdicts.append(Verdict(outcome))
-        self._codes.append(call.code(before))
+        self._codes.append(call.code(call.seen(before)))
 
     def _simplest(self, call: Call, outcome: str, text: str) -> tuple[Call, str]:
         for simpler in call.simpler():

@@ -1,4 +1,4 @@
-"""A search for all objects within a distance, and a sort, in a class that hides its expired objects."""
+"""Queries by name in a class that hides its expired objects. `test_living_objects.py` has the typed reads."""
 
 from contextlib import nullcontext
 from math import hypot
@@ -83,10 +83,10 @@ def test_expired_objects_do_not_hide_that_the_servers_maximum_is_reached(server,
         name = create(client, fan(300), {7})
 
         with pytest.warns(UserWarning, match="More objects may be within the distance .* 150 at most"):
-            assert len(numbers(client, up_to(client, name, 249))) == 149
+            assert len(numbers(client, up_to(client, name, 249))) == 150
 
 
-def test_a_search_by_text_is_embedded_once_and_warns_if_it_may_have_ended_early(server):
+def test_a_search_by_text_is_embedded_once_and_finds_all_living_objects(server):
     calls = []
     settings = {
         "vectorIndexType": "flat",
@@ -95,18 +95,15 @@ def test_a_search_by_text_is_embedded_once_and_warns_if_it_may_have_ended_early(
     }
     with (
         modules.serving(calls) as url,
-        connected(server(NEWEST, env=NO_CLEAN_UP | modules.environment(url)).url, "graphql") as client,
+        connected(server(NEWEST, env=NO_CLEAN_UP | modules.environment(url)).url, "auto") as client,
     ):
         rows = [{"title": "sea", "vector": [*modules.embedding("sea")[:3], n / 100]} for n in range(150)]
         query = client.query.get(create(client, rows, {*range(0, 150, 10)}, **settings), ["n", "until"])
         query.with_near_text({"concepts": ["sea"], "distance": 1.9})
         calls.clear()
 
-        with pytest.warns(UserWarning, match="removes expired objects .* Set a high limit"):
-            query.do()
-
+        assert len(numbers(client, query)) == 135
         assert calls == ["embed"]
-        assert len(numbers(client, query.with_limit(1000))) == 135
 
         query = client.query.get(create(client, rows[:60], (), **settings), ["n", "until"])
         with without_definitions():  # nothing has expired, so a warning would be wrong
@@ -130,16 +127,15 @@ def test_a_descending_sort_does_not_take_expired_objects_for_the_end_of_its_valu
 
 @APIS
 @pytest.mark.starts_server("1.39")
-def test_expired_objects_do_not_hide_that_hfresh_has_cut_a_search_off(server, api):
+def test_the_filter_for_living_objects_lets_hfresh_find_more_than_its_limit(server, api):
     index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
     with connected(server("1.39", env=NO_CLEAN_UP).url, api) as client:
         name = create(client, fan(200), {*range(0, 200, 5)}, **index)
         wait_for_vectors(client, name)
         ranking = client.query.get(name, ["n", "until"]).with_hybrid("sea", vector=[1, 0], depth=1000).with_limit(200)
 
-        for query in up_to(client, name, 179), ranking:
-            with pytest.warns(UserWarning, match="at most 120 objects"):
-                assert len(numbers(client, query)) < 120
+        assert len(numbers(client, up_to(client, name, 179))) == 144
+        assert len(numbers(client, ranking)) == 160
         assert len(numbers(client, up_to(client, name, 69))) == 56
 
 

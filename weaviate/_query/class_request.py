@@ -10,7 +10,7 @@ from weaviate._core.definitions import section
 from weaviate._query.conditions import listed, needs_value
 from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
 from weaviate.gql.document import field_node, fields_of, key_of, selections
-from weaviate.search.thresholds import asks_for_all, needs_embedding
+from weaviate.search.thresholds import needs_embedding
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable, Sequence
@@ -110,12 +110,6 @@ class ClassRequest:
     def is_repeatable(self) -> bool:
         """True if the request is a plain page (`is_page`) and calls no paid model, so it is safe to send again."""
         return self.is_page and not calls_models(self.given)
-
-    @property
-    def needs_class(self) -> bool:
-        """True if the client completes the search itself, for which it reads the class definition."""
-        has_groups = "groupBy" in self.arguments and not self.arguments.keys().isdisjoint({"bm25", "hybrid"})
-        return self.kind == "Get" and (has_groups or asks_for_all(self.arguments))
 
     @property
     def count_keys(self) -> list[tuple[str, str]]:

@@ -11,7 +11,6 @@ from weaviate._query.class_stage import ForEachClass
 from weaviate._query.conditions import by_uuids, combined, with_enum_names
 from weaviate._query.default_vector import with_default_vectors
 from weaviate._query.distance_searches import with_whole_distance
-from weaviate._query.expiry_warning import with_expiry_warning
 from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
 from weaviate._query.look_ups import count_limit, uuids_of
 from weaviate._query.search_depth import with_search_depth
@@ -20,7 +19,7 @@ from weaviate._query.whole_counts import with_one_replica_if_slow
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
-from weaviate._query.workarounds.living_objects import LivingObjects
+from weaviate._query.workarounds.living_objects import LivingObjects, with_expiry_warning
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage

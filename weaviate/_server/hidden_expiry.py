@@ -11,12 +11,12 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of
-from weaviate._core.definitions import expiry_filter, expiry_property, properties_by_name, section
+from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.objects import date_nanoseconds
 from weaviate._core.server_faults import EXPIRED_OBJECTS
 from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
-from weaviate._server.catalog import Catalog
-from weaviate.exceptions import WeaviateBaseError
+from weaviate._server.catalog import Catalog, find_class
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -38,12 +38,14 @@ class Expiry(NamedTuple):
     definition: JsonObject
     start: str
     latest: int
+    may_filter: bool = True
+    """False if the credentials may not read the class definition. Servers then refuse every filter."""
 
     @classmethod
     def of(cls, definition: JsonObject, connection: BaseConnection) -> Expiry | None:
         """Return what has expired now, or None if the class hides nothing, or if servers miscalculate its duration."""
         ttl = TimeToLive.hiding(definition)
-        if ttl is None or ttl.is_too_long:
+        if ttl is None or ttl.is_too_long or not EXPIRED_OBJECTS.is_in(connection.apis.release):
             return None
         now = connection.apis.local_time
         return cls(definition, ttl.start, (time.time_ns() // 10**6 if now is None else now) - 1000 * ttl.seconds)
@@ -59,14 +61,16 @@ class Expiry(NamedTuple):
         return (_EPOCH + timedelta(milliseconds=self.latest)).isoformat()
 
     @property
-    def missing_index(self) -> str | None:
-        """The setting without which no filter can find the expired objects, or None if the class has it."""
+    def obstacle(self) -> str | None:
+        """The advice for a class in which no filter can find the expired objects, or None if a filter can."""
+        if not self.may_filter:
+            return "Give your role the permission read_collections"
         if self.start in TIMESTAMPS:
             is_off = section(self.definition, "invertedIndexConfig").get("indexTimestamps") is False
-            return "indexTimestamps" if is_off else None
+            return "Set indexTimestamps" if is_off else None
         item = properties_by_name(self.definition).get(self.start, {})
         has_index = item.get("indexFilterable") is not False or item.get("indexRangeFilters")
-        return None if has_index else f"indexFilterable or indexRangeFilters on {self.start}"
+        return None if has_index else f"Set indexFilterable or indexRangeFilters on {self.start}"
 
     def covers(self, item: JsonObject) -> bool:
         """Return True if an object of the REST API has expired."""
@@ -75,51 +79,52 @@ class Expiry(NamedTuple):
         nanoseconds = date_nanoseconds(section(item, "properties").get(self.start))
         return nanoseconds is not None and nanoseconds <= self.latest * 10**6
 
+    def warn_if_shown(self, root: str, arguments: Mapping[str, Any], selected: Collection[str]) -> None:
+        """Warn if a server can answer a query by name with expired objects.
 
-def current_definition(
+        `root` is "Get" or "Aggregate", and `selected` has the names of the selected fields.
+        """
+        if self._may_be_shown(root, arguments, selected):
+            Warnings.expired_objects_read(self.definition["class"])
+
+    def _may_be_shown(self, root: str, arguments: Mapping[str, Any], selected: Collection[str]) -> bool:
+        if any(section(arguments, name).get("depth") for name in ("bm25", "hybrid")):  # it gets the filter
+            return False
+        if root == "Aggregate" or "groupBy" in arguments:
+            return True
+        if self.start in TIMESTAMPS or self.start in selected:
+            return False
+        # A keyword search and a sort without a filter load whole objects, unless a message selects no property.
+        if "bm25" not in arguments and any(name.startswith(("ask", "hybrid", "near", "where")) for name in arguments):
+            return True
+        has_property = not properties_by_name(self.definition).keys().isdisjoint(selected)
+        return not has_property and ("bm25" in arguments or "sort" in arguments)
+
+
+def current_expiry(
     connection: BaseConnection, name: str, declared: JsonObject, *, fresh: bool = False
-) -> Flow[JsonObject]:
-    """Return the server's definition of a class, or `declared`, that of its typed class, if it can't be read.
+) -> Flow[Expiry | None]:
+    """Return what has expired in a class now. `declared` is the definition of its typed class, or {}.
 
-    The server's duration counts, because a module with an older and shorter one would hide living objects. The result
-    is cached for a minute, also if the credentials may not read the class.
+    The server's definition counts if it can be read, because a module with an older and shorter duration would hide
+    living objects. The result of that lookup is cached for a minute, also if it has failed.
     """
     apis = connection.apis
     if apis.may_be_mock and not apis.is_local_mode:  # a mock may not expect a lookup before a query that works
-        return declared
+        return Expiry.of(declared, connection)
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)
     known = catalog.recall(key)
-    if known.is_current and not fresh and apis.local_time is None:  # a response of local mode sets the clock
-        stored: JsonObject | None = known.value
-        return stored or declared
-    stamp = apis.stamp()
-    try:
-        stored = yield from catalog.recent_class(name, fresh=True)
-    except WeaviateBaseError:
-        stored = known.value
-    catalog.keep(key, stored, stamp)
-    return stored or declared
-
-
-def may_return_expired(
-    definition: JsonObject, root: str, arguments: Mapping[str, Any], selected: Collection[str]
-) -> bool:
-    """Return True if a server can answer a query by name with expired objects, in a class that hides them.
-
-    `root` is "Get" or "Aggregate", and `selected` has the names of the selected fields.
-    """
-    given = {name for name, value in arguments.items() if value is not None}
-    if any(section(arguments, name).get("depth") for name in ("bm25", "hybrid")):  # it gets the filter
-        return False
-    if root == "Aggregate" or "groupBy" in given:
-        return True
-    if (date := expiry_property(definition)) is None or date in selected:
-        return False
-    # A keyword search and a sort without a filter load whole objects, unless a message selects no property.
-    if "bm25" not in given and any(name.startswith(("ask", "hybrid", "near", "where")) for name in given):
-        return True
-    return not given.isdisjoint({"bm25", "sort"}) and properties_by_name(definition).keys().isdisjoint(selected)
+    stored, may_filter = known.value or (None, True)
+    if fresh or not known.is_current or apis.local_time is not None:  # a response of local mode sets the clock
+        stamp = apis.stamp()
+        try:
+            stored, may_filter = (yield from catalog.learn(name, find_class(name, from_leader=False))), True
+        except WeaviateBaseError as error:
+            may_filter = not (isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403)
+        catalog.keep(key, (stored, may_filter), stamp)
+    expiry = Expiry.of(stored or declared, connection)
+    return None if expiry is None else expiry._replace(may_filter=may_filter)
 
 
 def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow[Expiry | None]:
@@ -131,10 +136,10 @@ def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow
     if class_name is None or (declared is None and connection.apis.local_time is None):
         return None
     name = class_name_of(class_name)
-    definition = yield from current_definition(connection, name, declared or {})
-    if declared is not None and EXPIRED_OBJECTS.is_in(connection.apis.release):
-        return Expiry.of(definition, connection)
-    if expiry_filter(definition) and connection.repairs:
+    expiry = yield from current_expiry(connection, name, declared or {})
+    if declared is not None:
+        return expiry
+    if expiry is not None and connection.repairs:
         Warnings.expired_objects_read(name)
     return None
 

@@ -2,21 +2,33 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import references_of, section
+from weaviate._core.definitions import references_of
 from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.conditions import by_uuids, combined, condition, listed, narrowed, no_object, sort_key
+from weaviate._query.class_stage import request_of
+from weaviate._query.conditions import (
+    by_uuids,
+    combined,
+    condition,
+    conditions,
+    listed,
+    narrowed,
+    property_of,
+    sort_key,
+)
 from weaviate._query.look_ups import UUID, uuids_of
 from weaviate._query.query_nodes import calls_models
-from weaviate._server.hidden_expiry import Expiry, current_definition
+from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate._server.hidden_expiry import Expiry, current_expiry
 from weaviate.gql.document import fields_of
-from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS
+from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
-    from weaviate._query.staged_query import StageFlow
+    from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.types import JsonObject
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
@@ -41,21 +53,22 @@ class LivingObjects(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         apis = self.server.connection.apis
-        # A mock may not expect a lookup before a query that works.
-        return request.declared is not None or (request.needs_class and (apis.is_local_mode or not apis.may_be_mock))
+        may_look_up = apis.is_local_mode or not apis.may_be_mock  # a mock may not expect a lookup
+        return request.declared is not None or (may_look_up and _reads_class_anyway(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        server = self.server
+        server, name = self.server, request.class_name
         if request.declared is not None:
-            name = request.class_name
-            definition = yield from current_definition(server.connection, name, request.declared, fresh=server.is_retry)
-        elif not (definition := (yield from server.definition_if_known())):
+            expiry = yield from current_expiry(server.connection, name, request.declared, fresh=server.is_retry)
+        elif definition := (yield from server.definition_if_known()):
+            expiry = Expiry.of(definition, server.connection)
+        else:
             return (yield from self._without_class(request))
-        if (expiry := Expiry.of(definition, server.connection)) is None:
+        if expiry is None:
             return (yield from rows_of(request))
         server.has_guessed = True  # that the index exists, and that the server accepts a higher limit
-        if setting := expiry.missing_index:
-            server.say_once("expiry", f"queries can't leave out all expired objects. Set {setting}.", is_warning=True)
+        if advice := expiry.obstacle:
+            server.say_once("expiry", f"queries can't leave out all expired objects. {advice}.", is_warning=True)
             return (yield from rows_of(request.selecting(expiry.dates) if request.kind == "Get" else request))
         if request.where is None and request.kind == "Get":
             return (yield from self._get_all(request, expiry))
@@ -116,14 +129,33 @@ class LivingObjects(Workaround):
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
         may_be_short = not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS)
-        search = {name: section(request.arguments, name) for name in {"nearObject", "nearVector"} & {*request.searches}}
+        search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
         if not (may_be_short and search) or calls_models(request.given):
             return rows
         within = yield from self.server.count(request.where, **search, objectLimit=MOST_RESULTS)
         if within <= found:
             return rows
-        _, most = yield from self.server.first_rows(UUID, within, where=no_object())
+        _, most = yield from self.server.first_rows(UUID, within)
         return (yield from rows_of(request.changed(limit=most - request.offset)))
+
+
+def with_expiry_warning(query: StagedQuery) -> StageFlow[JsonObject]:
+    """Warn in local mode if a server would answer a query with expired objects, once there are any."""
+    with suppress(*INVALID_QUERY):
+        for root, node in query.classes():
+            if root.name.value in LivingObjects.kinds:
+                request = request_of(query, root, node)
+                expiry = yield from current_expiry(query.context.connection, request.class_name, {})
+                has_rule = request.declared is not None or _reads_class_anyway(request)
+                if expiry and not has_rule and expiry.start not in map(property_of, conditions(request.where)):
+                    expiry.warn_if_shown(request.kind, request.arguments, {each.name.value for each in fields_of(node)})
+    return (yield from answer_to(query))
+
+
+def _reads_class_anyway(request: ClassRequest) -> bool:
+    """Return True for a search within a distance, and for groups of keywords. The client completes these itself."""
+    has_groups = "groupBy" in request.arguments and not request.arguments.keys().isdisjoint({"bm25", "hybrid"})
+    return request.kind == "Get" and (has_groups or asks_for_all(request.arguments))
 
 
 def _expired(expiry: Expiry) -> JsonObject:

@@ -6,6 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import stored_date
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
@@ -23,6 +24,7 @@ from weaviate._query.conditions import (
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_after
+from weaviate.search.thresholds import DEFAULT_LIMIT
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
@@ -224,6 +226,11 @@ class DescendingSort(Workaround):
         if values and not _may_be_from_index(values[-1]):
             return True
         if request.limit is not None or len(values) < _SMALLEST_DEFAULT_LIMIT:
+            return False
+        # Without a limit, the rows show the size of the page, unless the server has hidden expired ones.
+        definition = yield from self.server.definition_if_known()
+        has_usual_size = len(rows) in {_SMALLEST_DEFAULT_LIMIT, DEFAULT_LIMIT}
+        if request.declared is None and (expiry_filter(definition) if definition else not has_usual_size):
             return False
         end = request.offset + len(rows)  # if a value exists after the page, then the page was full
         later_value = yield from value_after(end, request.keys[0], request.where, self.server)

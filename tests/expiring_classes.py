@@ -1,0 +1,56 @@
+"""A typed class that hides its expired objects, for the tests of real servers and of local mode."""
+
+import json
+from datetime import UTC, datetime, timedelta
+from uuid import UUID, uuid4
+
+from tests.local.conftest import prop
+from tests.search.program_parts import generated_class
+
+DAY = 86_400
+
+
+def definition(start="until", seconds=0, **settings):
+    name = f"Memory{uuid4().hex}"
+    properties = [prop("n", "int"), prop("text", "text"), prop("topic", "text"), prop("until", "date")]
+    expiry = {"enabled": True, "deleteOn": start, "defaultTtl": seconds, "filterExpiredObjects": True}
+    return {
+        "class": name,
+        "vectorizer": "none",
+        "properties": [*properties, {"name": "answers", "dataType": [name]}],
+        "objectTtlConfig": expiry,
+        **settings,
+    }
+
+
+def typed(given):
+    """Return the class that `weaviate-codegen classes` writes for a definition."""
+    return generated_class(json.dumps(given))
+
+
+def create(client, start="until", seconds=0, **settings):
+    given = definition(start, seconds, **settings)
+    client.schema.create_class(given)
+    return typed(given)
+
+
+def uuid_of(number):
+    return UUID(int=number + 1)
+
+
+def store(client, model, numbers, expired=(), **options):
+    """Store objects, the last first. Uuids, distances from [1, 0] and keyword ranks grow with the numbers.
+
+    Of the objects that are not `expired`, every seventh has no date.
+    """
+    now = datetime.now(UTC)
+    rows = [
+        {"id": str(uuid_of(n)), "vector": [1, n / 50], "n": n, "text": "sea" + " x" * n, "topic": f"topic{n // 10}"}
+        | ({"until": now + timedelta(days=-1 if n in expired else 1)} if n in expired or n % 7 else {})
+        for n in sorted(numbers, reverse=True)
+    ]
+    assert not client.batch.import_objects(rows, model.__collection__, **options).failed
+
+
+def numbers(objects):
+    return [each.n for each in objects]

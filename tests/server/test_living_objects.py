@@ -1,0 +1,223 @@
+"""Every read of a typed class that hides expired objects gives what it would give if they were deleted."""
+
+import logging
+import time
+
+import pytest
+
+import weaviate
+from tests.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
+from tests.server.test_roles_and_users import SETTINGS
+from tests.servers import NEWEST
+from weaviate.rbac import Permissions
+
+pytestmark = pytest.mark.filterwarnings("error")
+
+NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *", "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s"}
+EXPIRED = {*range(12), *range(12, 60, 3), 59}
+LIVING = [n for n in range(60) if n not in EXPIRED]
+
+
+@pytest.fixture(params=[("1.39", "graphql"), ("1.39", "auto"), (NEWEST, "auto"), ("local", "auto")], ids="-".join)
+def client(request):
+    version, api = request.param
+    url = ":memory:" if version == "local" else request.getfixturevalue("server")(version, env=NO_CLEAN_UP).url
+    with weaviate.Client(url, additional_config=weaviate.Config(query_api=api)) as client:
+        yield client
+
+
+@pytest.fixture
+def memory(client):
+    memory = create(client)
+    store(client, memory, range(60), EXPIRED)
+    return memory
+
+
+def select(client, memory):
+    return client.query.get(memory, [memory.n])
+
+
+def count(query):
+    return query.with_meta_count().do()[0].count
+
+
+def test_pages_of_a_list_are_full_and_in_the_order_of_the_uuids(client, memory):
+    assert numbers(select(client, memory).do()) == LIVING
+    assert numbers(select(client, memory).with_limit(5).do()) == LIVING[:5]
+    assert numbers(select(client, memory).with_limit(5).with_offset(7).do()) == LIVING[7:12]
+    assert numbers(select(client, memory).with_limit(5).with_after(uuid_of(LIVING[2])).do()) == LIVING[3:8]
+    assert numbers(select(client, memory).with_limit(5).with_after(uuid_of(LIVING[-1])).do()) == []
+
+
+def test_the_latest_object_is_the_latest_living_one(client, memory):
+    assert numbers(select(client, memory).with_sort(memory.n.desc()).with_limit(1).do()) == [58]
+    assert numbers(select(client, memory).with_sort(memory.n.asc()).with_limit(2).with_offset(1).do()) == LIVING[1:3]
+
+
+def test_filters_and_searches_fill_their_pages_without_selecting_the_date(client, memory):
+    first = select(client, memory).with_limit(5)
+
+    assert sorted(numbers(select(client, memory).with_where(memory.n < 20).do())) == [13, 14, 16, 17, 19]
+    assert numbers(first.copy().with_near_vector([1, 0]).do()) == LIVING[:5]
+    assert numbers(first.copy().with_near_object(uuid_of(30)).with_limit(2).do()) == [31, 29]
+    assert numbers(first.copy().with_bm25("sea").do()) == LIVING[:5]
+    assert numbers(first.copy().with_hybrid("sea", vector=[1, 0]).do()) == LIVING[:5]
+
+
+def test_pages_and_totals_with_a_depth_have_the_living_objects_also_by_name(client, memory):
+    name = memory.__collection__
+    page = client.query.get(name, ["n"]).with_bm25("sea", depth=20).with_limit(5).with_offset(15).do()
+
+    assert [row["n"] for row in page["data"]["Get"][name]] == LIVING[15:20]
+    assert numbers(select(client, memory).with_bm25("sea", depth=20).with_offset(15).do()) == LIVING[15:20]
+    assert count(client.query.aggregate(memory).with_hybrid("sea", vector=[1, 0], depth=1000)) == len(LIVING)
+
+
+@pytest.mark.parametrize("search", ["near_vector", "bm25"])
+def test_groups_have_only_living_hits(client, memory, search):
+    query = select(client, memory).with_group_by([memory.topic], groups=2, objects_per_group=2).with_limit(60)
+    query = query.with_bm25("sea") if search == "bm25" else query.with_near_vector([1, 0])
+
+    groups = [best.additional.group for best in query.with_additional(memory.additional.group(memory.n)).do()]
+
+    assert [numbers(group.hits) for group in groups] == [[13, 14], [20, 22]]
+
+
+def test_aggregates_leave_out_expired_objects(client, memory):
+    (figures,) = client.query.aggregate(memory).with_fields(memory.n.agg.sum).do()
+    topics = client.query.aggregate(memory).with_group_by_filter([memory.topic]).with_meta_count().do()
+
+    assert count(client.query.aggregate(memory)) == len(LIVING)
+    assert count(client.query.aggregate(memory).with_where(memory.n < 20)) == 5
+    assert count(client.query.aggregate(memory).with_where(memory.n != 13)) == len(LIVING) - 1
+    assert count(client.query.aggregate(memory).with_bm25("sea")) == len(LIVING)
+    assert figures[memory.n.agg.sum] == sum(LIVING)
+    assert sorted(each[memory.topic] for each in topics) == [f"topic{n}" for n in range(1, 6)]
+
+
+def test_each_query_of_a_request_has_the_rule(client, memory):
+    queries = [select(client, memory).with_limit(2).with_alias("a"), select(client, memory).with_where(memory.n < 15)]
+
+    assert [sorted(numbers(each)) for each in client.query.multi_get(queries).do()] == [[13, 14], [13, 14]]
+
+
+def test_iterations_exports_and_objects_leave_out_expired_objects(client, memory):
+    objects = client.data_object
+
+    assert numbers(objects.iterate(memory, batch_size=4)) == LIVING
+    assert numbers(objects.iterate(memory, properties=[memory.n], batch_size=4)) == LIVING
+    assert numbers(objects.iterate(memory, where=memory.n < 15, properties=[memory.n])) == [13, 14]
+    assert sorted(each["properties"]["n"] for each in objects.export(memory, vectors=True).to_dicts()) == LIVING
+    assert numbers(objects.get(class_name=memory, limit=3)) == LIVING[:3]
+    assert numbers(objects.get(class_name=memory, limit=3, offset=2)) == LIVING[2:5]
+    assert numbers(objects.get(class_name=memory, limit=3, after=uuid_of(13))) == LIVING[1:4]
+    assert objects.get_by_id(uuid_of(0), class_name=memory) is None
+    assert objects.get_by_id(uuid_of(14), class_name=memory).n == 14
+
+
+def test_a_delete_still_reaches_expired_objects_and_their_uuids_are_taken(client, memory):
+    assert client.data_object.exists(uuid_of(0), memory)
+
+    assert client.batch.delete_objects(memory, memory.n < 15)["results"]["successful"] == 15
+
+
+def test_without_repairs_a_count_is_that_of_the_server(client, memory):
+    assert count(client.with_options(repairs=False).query.aggregate(memory)) == 60
+
+
+def test_the_servers_duration_counts_and_not_that_of_an_older_module(client, memory):
+    assert count(client.query.aggregate(memory)) == len(LIVING)
+
+    client.schema.update_config(memory.__collection__, {"objectTtlConfig": {"defaultTtl": 2 * DAY}})
+
+    assert count(client.query.aggregate(memory)) == len(list(client.data_object.iterate(memory))) == 60
+
+
+def test_an_aggregate_of_references_says_once_that_it_has_expired_objects(client, memory):
+    client.data_object.reference.add(uuid_of(0), "answers", uuid_of(1), memory.__collection__, memory.__collection__)
+    query = client.query.aggregate(memory).with_group_by_filter(["answers"]).with_meta_count()
+
+    with pytest.warns(UserWarning, match="cross-references includes expired objects"):
+        assert [group.count for group in query.do()] == [1]
+    assert len(query.do()) == 1
+
+
+def test_a_tenant_behind_an_alias_has_the_rule(client):
+    given = definition(multiTenancyConfig={"enabled": True})
+    client.schema.create_class(given | {"properties": given["properties"][:-1]})
+    client.schema.add_class_tenants(given["class"], ["anna"])
+    client.alias.create(f"{given['class']}Alias", given["class"])
+    memory = typed(given | {"class": f"{given['class']}Alias", "properties": given["properties"][:-1]})
+    anna = client.with_options(tenant="anna")
+    store(anna, memory, range(6), {0, 2})
+
+    assert numbers(select(anna, memory).with_near_vector([1, 0]).do()) == [1, 3, 4, 5]
+    assert numbers(select(anna, memory).with_limit(2).with_offset(1).do()) == [3, 4]
+    assert count(anna.query.aggregate(memory)) == 4
+
+
+@pytest.fixture(params=["1.39", NEWEST])
+def real(request, server):
+    with weaviate.Client(server(request.param, env=NO_CLEAN_UP).url) as client:
+        yield client
+
+
+@pytest.mark.parametrize(("start", "living"), [("_creationTimeUnix", [3, 4]), ("_lastUpdateTimeUnix", [1, 3, 4])])
+def test_objects_expire_by_their_timestamps(real, monkeypatch, start, living):
+    memory = create(real, start, DAY)
+    store(real, memory, range(3))
+    border = max(each["lastUpdateTimeUnix"] for each in real.data_object.iterate(memory.__collection__))
+    while time.time() * 1000 < border + 2:
+        pass
+    store(real, memory, range(3, 5))
+    real.data_object.update({"text": "tide"}, memory, uuid_of(1))
+
+    monkeypatch.setattr(time, "time_ns", lambda: (border + 1000 * DAY) * 10**6)
+
+    assert sorted(numbers(select(real, memory).with_where(memory.n < 9).do())) == living
+    assert numbers(real.data_object.iterate(memory)) == living
+    assert count(real.query.aggregate(memory)) == len(living)
+
+
+def test_a_date_without_an_index_is_named_once(real):
+    memory = create(real)
+    store(real, memory, range(4), {0})
+    query = select(real, memory).with_where(memory.n < 9)
+    query.do()
+    with weaviate.Client(real._connection.url) as other:
+        other.rest.schema.objects_properties_delete(memory.__collection__, "until", "filterable")
+
+    with pytest.warns(UserWarning, match="Set indexFilterable or indexRangeFilters on until"):
+        assert sorted(numbers(query.do())) == [1, 2, 3]
+    assert sorted(numbers(query.do())) == [1, 2, 3]
+
+
+def test_pages_are_full_up_to_the_servers_maximum(server):
+    with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "10"}).url) as client:
+        memory = create(client)
+        store(client, memory, range(60), EXPIRED)
+
+        assert numbers(select(client, memory).with_limit(10).do()) == LIVING[:10]
+        assert numbers(select(client, memory).with_limit(10).with_near_vector([1, 0]).do()) == LIVING[:10]
+        assert numbers(select(client, memory).with_limit(3).with_after(uuid_of(0)).do()) == LIVING[:3]
+        with pytest.warns(UserWarning, match="This page may be short"):
+            assert client.data_object.get(class_name=memory, limit=3) == []
+
+
+def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_no_expired_rows(server, caplog):
+    url = server(NEWEST, SETTINGS).url
+    admin = weaviate.Client(url, weaviate.AuthApiKey("root-key"))
+    memory = create(admin)
+    store(admin, memory, range(60), EXPIRED)
+    role = memory.__collection__.lower()
+    admin.roles.create(role, Permissions.data(memory.__collection__, read=True))
+    reader = weaviate.Client(url, weaviate.AuthApiKey(admin.users.create(role)))
+    admin.users.assign_roles(role, role)
+    nearest = select(reader, memory).with_near_vector([1, 0]).with_limit(17)
+    with pytest.warns(UserWarning, match="Give your role the permission read_collections"):
+        assert numbers(nearest.do()) == [13, 14, 16]
+    caplog.set_level(logging.DEBUG, "weaviate")
+
+    assert numbers(nearest.do()) == [13, 14, 16]
+    assert numbers(reader.data_object.iterate(memory)) == LIVING
+    assert " 403 " not in caplog.text
