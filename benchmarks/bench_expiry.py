@@ -73,7 +73,7 @@ def main() -> None:
             border = first + timedelta(hours=expired - 0.5)
             seconds = int((datetime.now(UTC) - border).total_seconds())
             client.schema.update_config("Memory", {"objectTtlConfig": {"defaultTtl": seconds}})
-            assert client.query.aggregate(model).with_meta_count().do()[0].count == options.size - expired
+            assert queries(model)["count"](client, Random()).do()[0].count == options.size - expired
             rows = [[name, *compare(client, query)] for name, query in queries(model).items()]
             title = f"Weaviate {release}, {options.size:,} objects, {expired:,} expired, medians of {RUNS} runs in ms"
             print_table(["", "repairs=False", "default", "factor"], rows, title)
@@ -112,10 +112,10 @@ def vector(draw: Random) -> list[float]:
 def queries(model: Any) -> dict[str, Callable[[weaviate.Client, Random], Any]]:
     """Return functions that build a query with drawn values, by the names of their rows."""
 
-    def page(client: weaviate.Client) -> Any:
+    def page(client: Any) -> Any:
         return client.query.get(model, [model.text]).with_limit(LIMIT)
 
-    def count(client: weaviate.Client) -> Any:
+    def count(client: Any) -> Any:
         return client.query.aggregate(model).with_meta_count()
 
     def of_user(query: Any, draw: Random) -> Any:

@@ -292,7 +292,7 @@ class WeaviateDatasource(Datasource):
         self._client = _check_pickling(client)
         self._class_name = class_name_of(class_name)
         self._hides_expired = getattr(class_name, "__expiring__", None) is not None
-        self._exported = class_name if self._hides_expired else self._class_name
+        self._exported: Any = class_name if self._hides_expired else self._class_name
         self._tenant = tenant
         self._options: ExportOptions = {
             "where": where,
@@ -433,7 +433,7 @@ def _absolute(path: str) -> str:
 
 
 def _reader(
-    client: Client[Any], class_name: ClassName, options: ExportOptions, schema: Any
+    client: Client[Any], class_name: Any, options: ExportOptions, schema: Any
 ) -> Callable[[], Iterator[ArrowTable]]:
     """Return a function that reads objects as tables with these columns."""
 

@@ -13,7 +13,7 @@ from pyarrow import parquet
 from ray.data.datasource import WriteResult
 
 import weaviate
-from tests import local_mode
+from tests import expiring_classes, local_mode
 from weaviate import classes
 from weaviate.exceptions import BatchError
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
@@ -302,3 +302,14 @@ def test_an_import_that_lost_its_count_of_ids_is_no_success(ray_logs, client):
 
     with pytest.raises(ray.exceptions.RayActorError):
         sink.on_write_complete(WriteResult(0, 0, []))
+
+
+@pytest.mark.filterwarnings("error::weaviate.local.ProductionWarning")
+def test_tasks_leave_out_the_expired_objects_of_a_typed_class(client):
+    memory = expiring_classes.create(client)
+    expiring_classes.store(client, memory, range(5), expired={0, 3})
+
+    (task,) = WeaviateDatasource(client, memory, properties=["n"]).get_read_tasks(1)
+
+    assert sorted(n for block in task() for n in block["n"].to_pylist()) == [1, 2, 4]
+    assert task.metadata.num_rows is None

@@ -95,6 +95,12 @@ def test_aggregates_leave_out_expired_objects(client, memory):
     assert sorted(each[memory.topic] for each in topics) == [f"topic{n}" for n in range(1, 6)]
 
 
+def test_an_empty_class_has_no_objects(client):
+    memory = create(client)
+
+    assert (count(client.query.aggregate(memory)), select(client, memory).with_limit(3).do()) == (0, [])
+
+
 def test_each_query_of_a_request_has_the_rule(client, memory):
     queries = [select(client, memory).with_limit(2).with_alias("a"), select(client, memory).with_where(memory.n < 15)]
 

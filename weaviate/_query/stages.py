@@ -150,8 +150,9 @@ class QueryApi:
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query through all stages, and return the GraphQL response: `{"data": ..., "errors": [...]}`."""
-        warns = self._connection.apis.local_time is not None and self._connection.repairs
-        stages = (with_expiry_warning, *self._stages) if warns else self._stages
+        stages = STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
+        if self._connection.apis.local_time is not None and stages is STAGES:
+            stages = (with_expiry_warning, *stages)
         return run_stages(stages, StagedQuery(query, operation_name, self._context))
 
     # Filters for jobs. `where` must be validated, and have the keys of GraphQL. If no workaround changes the filter,

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from weaviate._core.arguments import beacon_of
@@ -81,6 +82,7 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
     """The clauses that queries for objects and for metrics of a typed class share."""
 
     _raise_errors = True
+    _expiring: Mapping[str, JsonObject] | None = MappingProxyType({})
     _model: type[A]
 
     def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
@@ -104,7 +106,8 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
 
     def _use_model(self, model: type[A]) -> None:
         self._model = model
-        self._expiring = {} if model.__expiring__ is None else {model.__collection__: model.__expiring__}
+        if model.__expiring__ is not None:
+            self._expiring = {model.__collection__: model.__expiring__}
         if not model.__multi_tenant__:  # the tenant of the client is for the other classes
             self._arguments.pop("tenant", None)
 

@@ -113,7 +113,7 @@ class LivingObjects(Workaround):
             expired = yield from self.server.count(_expired(expiry))
             for row in rows:
                 for meta, key in request.count_keys:
-                    row[meta][key] = max(0, row[meta][key] - expired)
+                    row[meta][key] = max(0, (row[meta][key] or 0) - expired)
             return rows
         if not (yield from self.server.count(_expired(expiry))):
             return (yield from rows_of(request))

@@ -211,8 +211,8 @@ class DescendingSort(Workaround):
             return rows
         remedy = f"It looks for those without {name}. A filter that leaves them out avoids that."
         yield from self.server.warn_if_slow(remedy + _advice_to_require(request), request.where)
-        # Both answers cover the same positions, but they may order ties differently. So the objects with a value
-        # come from the first answer, as they do on the other pages.
+        # Both answers cover the same positions, even if objects have expired, but they may order ties differently. So
+        # the objects with a value come from the first answer, as they do on the other pages.
         whole = yield from rows_of(_with_repeated_key(request))
         with_value = [row for row in rows if row.get(key) is not None]
         without_value = [row for row in whole if row.get(key) is None]
@@ -225,14 +225,18 @@ class DescendingSort(Workaround):
         values = [row[key] for row in rows if row.get(key) is not None]
         if values and not _may_be_from_index(values[-1]):
             return True
-        if request.limit is not None or len(values) < _SMALLEST_DEFAULT_LIMIT:
+        # If a value exists after the page, then the page was full, or only expired objects are missing from it.
+        if request.limit is None and len(values) < _SMALLEST_DEFAULT_LIMIT:
             return False
-        # Without a limit, the rows show the size of the page, unless the server has hidden expired ones.
         definition = yield from self.server.definition_if_known()
+        # Without the definition, a page that has none of the usual sizes may lack expired objects.
         has_usual_size = len(rows) in {_SMALLEST_DEFAULT_LIMIT, DEFAULT_LIMIT}
-        if request.declared is None and (expiry_filter(definition) if definition else not has_usual_size):
+        has_expiry = request.declared is None and (expiry_filter(definition) if definition else not has_usual_size)
+        if request.limit is None and has_expiry:  # the size of the page is unknown
             return False
-        end = request.offset + len(rows)  # if a value exists after the page, then the page was full
+        if request.limit is not None and not has_expiry:  # the values have run out
+            return False
+        end = request.offset + (request.limit or len(rows))
         later_value = yield from value_after(end, request.keys[0], request.where, self.server)
         return later_value is not None
 
