@@ -60,6 +60,8 @@ class ClassRequest:
     """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
     required: frozenset[str] = frozenset()
     """The properties that the query's typed class requires, so that every object has a value for them."""
+    declared: JsonObject | None = None
+    """The class's entry in `StagedQuery.expiring`."""
 
     @property
     def class_name(self) -> str:

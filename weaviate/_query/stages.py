@@ -17,9 +17,9 @@ from weaviate._query.search_depth import with_search_depth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
 from weaviate._query.whole_counts import with_one_replica_if_slow
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
-from weaviate._query.workarounds.expired_neighbors import ExpiredNeighbors
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
+from weaviate._query.workarounds.living_objects import LivingObjects, with_expiry_warning
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
@@ -53,7 +53,8 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FOR_EACH_CLASS = ForEachClass(
-    # These workarounds only warn. They come first, so that they see the request as the user wrote it.
+    LivingObjects,  # for all others, expired objects don't exist
+    # These workarounds only warn. They come early, so that they see the user's own clauses.
     BoostThreshold,
     CappedDistance,
     CappedCount,
@@ -78,7 +79,6 @@ FOR_EACH_CLASS = ForEachClass(
     OldVersions,
     NegatedCount,
     OpenDistance,
-    ExpiredNeighbors,
     # These workarounds decide which matches are on the page. The first two may add a sort that the later ones must see.
     RangePage,
     PageOfShards,
@@ -150,7 +150,10 @@ class QueryApi:
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query through all stages, and return the GraphQL response: `{"data": ..., "errors": [...]}`."""
-        return run_stages(self._stages, StagedQuery(query, operation_name, self._context))
+        stages = STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
+        if self._connection.apis.local_time is not None and stages is STAGES:
+            stages = (with_expiry_warning, *stages)
+        return run_stages(stages, StagedQuery(query, operation_name, self._context))
 
     # Filters for jobs. `where` must be validated, and have the keys of GraphQL. If no workaround changes the filter,
     # the result holds the same dict.

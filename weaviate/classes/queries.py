@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from weaviate._core.arguments import beacon_of
@@ -81,6 +82,7 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
     """The clauses that queries for objects and for metrics of a typed class share."""
 
     _raise_errors = True
+    _expiring: Mapping[str, JsonObject] | None = MappingProxyType({})
     _model: type[A]
 
     def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
@@ -104,6 +106,8 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
 
     def _use_model(self, model: type[A]) -> None:
         self._model = model
+        if model.__expiring__ is not None:
+            self._expiring = {model.__collection__: model.__expiring__}
         if not model.__multi_tenant__:  # the tenant of the client is for the other classes
             self._arguments.pop("tenant", None)
 
@@ -369,6 +373,7 @@ class TypedMultiGetQuery(MultiGetQuery[Answer]):
     ) -> None:
         super().__init__(get_builder, connection, settings=settings)
         self._returns_tuple = isinstance(get_builder, tuple)
+        self._expiring = {name: item for query in self._queries() for name, item in (query._expiring or {}).items()}
 
     def check_tenants(self) -> None:
         """Raise `QueryAttributeError` if a class is multi-tenant and its query has no tenant."""

@@ -14,13 +14,13 @@ from urllib.parse import parse_qsl
 
 import orjson
 
+from weaviate.connect.server_apis import LOCAL_TIME_HEADER
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
 from weaviate.local.exchange import (
     LocalRequest,
     LocalResponse,
-    ProductionWarning,
     Refusal,
     ServerError,
     depth_refused,
@@ -31,7 +31,7 @@ from weaviate.local.exchange import (
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import ServerState, Settings
 from weaviate.local.storage.store import Store
-from weaviate.warnings import warn_caller
+from weaviate.warnings import ProductionWarning, warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator
@@ -89,6 +89,8 @@ class Server(ServerState):
             self._close = weakref.finalize(self, FILES.close, store)
             self._close.atexit = False  # batches may be sent after the finalizers at exit
         super().__init__(settings or Settings(), store, embed, generate, rerank)
+        self._checked_version = -1
+        self._hides_expired = False
 
     def answer(
         self,
@@ -127,6 +129,8 @@ class Server(ServerState):
             refusal = _unexpected(error, f"{method} {path}")
             answer, body = LocalResponse(refusal.status), orjson.dumps(refusal.body)
         headers = {**answer.headers, "content-length": str(len(body))}
+        if self._hides_expired:
+            headers[LOCAL_TIME_HEADER] = str(self.store.now())
         return Response(answer.status, headers | {"content-type": "application/json"} if body else headers, body)
 
     def respond(self, request: Request) -> Response:
@@ -161,6 +165,10 @@ class Server(ServerState):
             faults = self.store.faults = list[str]()
             delete_expired(self.store, self.settings.expiry_interval)
             yield
+            if self._checked_version != self.store.version:
+                self._checked_version = self.store.version
+                ttls = [each.time_to_live for each in self.store.collections.values()]
+                self._hides_expired = any(each.get("filterExpiredObjects") for each in ttls)
         for fault in dict.fromkeys(faults):
             warn_caller(f"In production, Weaviate 1.39 {fault}", ProductionWarning)
 
@@ -203,7 +211,9 @@ class Server(ServerState):
             return _message_error(f"extract auth: unauthorized: {problem}")  # clients look for these words
         try:
             with self._transaction():
-                return Response(200, {"content-type": "application/proto"}, answer_message(self, method, content))
+                headers = {LOCAL_TIME_HEADER: str(self.store.now())} if self._hides_expired else {}
+                reply = answer_message(self, method, content)
+                return Response(200, headers | {"content-type": "application/proto"}, reply)
         except ProductionWarning:
             raise
         except Refusal as refusal:

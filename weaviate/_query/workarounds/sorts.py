@@ -231,7 +231,7 @@ class DescendingSort(Workaround):
         definition = yield from self.server.definition_if_known()
         # Without the definition, a page that has none of the usual sizes may lack expired objects.
         has_usual_size = len(rows) in {_SMALLEST_DEFAULT_LIMIT, DEFAULT_LIMIT}
-        has_expiry = bool(expiry_filter(definition)) if definition else not has_usual_size
+        has_expiry = request.declared is None and (expiry_filter(definition) if definition else not has_usual_size)
         if request.limit is None and has_expiry:  # the size of the page is unknown
             return False
         if request.limit is not None and not has_expiry:  # the values have run out
