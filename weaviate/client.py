@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 
+from weaviate._compat.pickles import former_names, upgrade_pickles
 from weaviate._core import weaviate_client_versions
 from weaviate._core.arguments import check_type, type_name
-from weaviate._core.pickles import State, former_names, upgrade_pickles
 from weaviate.auth import AuthApiKey
 from weaviate.config import Config
 from weaviate.connect import startup
@@ -63,7 +63,7 @@ else:
     from typing import TypeVar
 
     RestT_co = TypeVar("RestT_co", covariant=True)
-    __getattr__ = former_names(__name__, _import="weaviate.connect.generated_api")
+    __getattr__ = former_names(__name__)
 
 ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 TransportT = TypeVar("TransportT")
@@ -72,13 +72,7 @@ ApiT_co = TypeVar("ApiT_co", covariant=True)
 IN_MEMORY = ":memory:"
 
 
-def _with_generated_parts(stored: State) -> State:
-    if "_generated" not in stored:
-        stored["_generated"] = GeneratedParts(stored.pop("_rest"), stored.pop("_query_types"), None)
-    return stored
-
-
-@upgrade_pickles(_with_generated_parts)
+@upgrade_pickles
 class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
     """The arguments and settings of `Client` and `AsyncClient`."""
 

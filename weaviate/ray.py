@@ -12,6 +12,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.imports import optional_package
 from weaviate._core.uuids import CONTENT, random_uuid, uuid_number, uuid_text
@@ -100,6 +101,7 @@ class _TaskCounter:
         return [repeats.get(place, 0) for place in range(len(uuids))]
 
 
+@upgrade_pickles
 class WeaviateDatasink(Datasink[ImportResult]):
     """Imports a Ray dataset: `dataset.write_datasink(WeaviateDatasink(client, "Article"), concurrency=8)`.
 
@@ -122,7 +124,6 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     result: ImportResult | None = None
     """The counts of rows that were read and stored, and samples of failed rows. None until the last task has ended."""
-    _checked_class: ClassName | None = None  # pickles of versions up to 0.6.0 lack it
 
     def __init__(
         self,

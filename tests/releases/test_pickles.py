@@ -1,4 +1,4 @@
-"""Clients and queries that a release pickled load and work. `weaviate/_core/pickles.py` says how to keep it so."""
+"""Clients and queries that a release pickled load and work. `weaviate/_compat/pickles.py` says how to keep it so."""
 
 import lzma
 import pickle

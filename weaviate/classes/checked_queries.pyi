@@ -9,6 +9,10 @@ from typing import Generic, Literal, Never, Protocol, TypeAlias, TypeVar
 
 from typing_extensions import TypeAliasType
 
+from weaviate._compat.released_clauses import Aggregate as Aggregate
+from weaviate._compat.released_clauses import AsyncAggregate as AsyncAggregate
+from weaviate._compat.released_clauses import AsyncGet as AsyncGet
+from weaviate._compat.released_clauses import Get as Get
 from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes._typing.by_checker import NameSelection
 from weaviate.classes._typing.by_checker import Rough as Rough
@@ -23,10 +27,6 @@ from weaviate.classes._typing.checks import Unchecked
 from weaviate.classes._typing.queries import *
 from weaviate.classes._typing.queries import NoTenant as NoTenant
 from weaviate.classes._typing.queries import TenantMissing as TenantMissing
-from weaviate.classes._typing.released_clauses import Aggregate as Aggregate
-from weaviate.classes._typing.released_clauses import AsyncAggregate as AsyncAggregate
-from weaviate.classes._typing.released_clauses import AsyncGet as AsyncGet
-from weaviate.classes._typing.released_clauses import Get as Get
 from weaviate.classes.queries import TypedAggregate, TypedGet
 from weaviate.classes.record import Model, VectorNames
 from weaviate.types import ClassName

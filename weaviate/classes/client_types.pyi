@@ -5,10 +5,11 @@ Users commit those stubs, so a name that they use may move behind this module, b
 
 from weaviate_graphql import arguments
 
+from weaviate._compat import entries
+from weaviate._compat import released_clients as clients
 from weaviate.async_client import AsyncRestT_co
 from weaviate.classes._typing import by_checker as checker
-from weaviate.classes._typing import checks, dicts, entries, queries, tables
-from weaviate.classes._typing import released_clients as clients
+from weaviate.classes._typing import checks, dicts, queries, tables
 from weaviate.classes._typing.by_checker import COMPUTED, Computed, NoResult, Unlisted
 from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.rest import AsyncRest, Rest

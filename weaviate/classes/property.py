@@ -6,6 +6,8 @@ from abc import abstractmethod
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, ClassVar, Never, TypeAlias, TypeVar
 
+from weaviate._compat.pickles import upgrade_pickles
+
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
@@ -22,6 +24,7 @@ Required: TypeAlias = Never
 """Marks a required property for type checkers: the value of a `Text[Required]` is a `str`, and never None."""
 
 
+@upgrade_pickles
 class TypedProperty:
     """A property of a typed class: `Article.title` is a query expression, `article.title` the value."""
 
@@ -29,7 +32,6 @@ class TypedProperty:
     expression_type: ClassVar[Any]
     codec: ClassVar[Codec]
     is_reference: ClassVar[bool] = False
-    is_required = False  # pickles of versions up to 0.6.0 lack it
 
     def __init__(self, name: str, *, required: bool = False) -> None:
         self.name = name

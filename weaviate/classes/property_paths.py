@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
+from weaviate._compat.pickles import former_attribute
 from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
@@ -125,12 +126,7 @@ class Selectable(Generic[R]):
         return f"<{type(self).__name__} {'.'.join(self._path())}>"
 
     if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> Any:
-            """Support the attribute names of 0.3.0 and earlier, such as `step` for `_step`."""
-            if name in {"field", "filter_key", "kind", "node", "step", "targets"}:
-                return getattr(self, f"_{name}")
-            return object.__getattribute__(self, name)
+        __getattr__ = former_attribute
 
 
 def own_name(property_: Selectable[Any], use: str) -> str:

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import omit, section
 from weaviate._core.hints import did_you_mean
@@ -120,6 +121,7 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
         return given
 
 
+@upgrade_pickles
 class TypedGetQuery(
     TypedClassQuery[A, "list[Row]", VectorName],
     GetQuery["list[Row]", VectorName],
@@ -130,8 +132,7 @@ class TypedGetQuery(
     To write a function for both sync and async queries, use `TypeVar("Query", bound=TypedGetQuery[Article])`.
     """
 
-    _reader: ResultReader | None = None  # pickles of 0.3.0 lack this attribute and the next
-    _has_default_selection = False
+    _reader: ResultReader | None = None
 
     def __init__(
         self,
@@ -412,6 +413,7 @@ class GroupedBy(NamedTuple):
     value: str
 
 
+@upgrade_pickles
 class Aggregated(Generic[A]):
     """The metrics of all objects, or of one group: `row[Article.word_count.agg.mean]`."""
 
@@ -454,7 +456,7 @@ class Aggregated(Generic[A]):
 
     def to_dict(self) -> JsonObject:
         """Return the server's JSON for what the query selected."""
-        return dict(self._data) if getattr(self, "_shows_count", True) else omit(self._data, "meta")  # old pickles
+        return dict(self._data) if self._shows_count else omit(self._data, "meta")
 
     def __repr__(self) -> str:
         return f"Aggregated({self.to_dict()!r})"

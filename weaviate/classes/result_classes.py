@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import with_lists
 from weaviate._core.definitions import omit, section
 from weaviate.classes.additional import AdditionalField
@@ -126,6 +127,7 @@ class ResultReader:
         return row
 
 
+@upgrade_pickles
 class _FieldReader:
     """Selects and reads one field of a result class. `parents` are the enclosing result classes, innermost last."""
 
@@ -151,13 +153,6 @@ class _FieldReader:
             if not self._offers_typed_objects:
                 raise
             self._readers, self._problem = {}, str(error)  # no error if the class fills the field itself
-
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        """Restore a pickled reader, and add the attributes that older pickles lack."""
-        target: Field = state["_field"]
-        self.key, self.attribute, self.is_choice = target.key, target.name, target.is_choice
-        self.class_has_code, self._offers_typed_objects, self._problem = True, False, None
-        vars(self).update(state)
 
     @cached_property
     def _options(self) -> list[Any]:

@@ -1,129 +1,80 @@
 """The names that the stubs of 0.5.0 and 0.6.0 import. Add none here: later stubs import `client_types.pyi`."""
 
-from weaviate_graphql import arguments
+from weaviate_graphql import arguments as arguments
 
-from weaviate import responses
-from weaviate.aio.backup import AsyncBackup
-from weaviate.aio.batch import AsyncBatch
-from weaviate.aio.cluster import AsyncCluster
-from weaviate.aio.data import AsyncDataObject, AsyncReference
-from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder, AsyncQuery
-from weaviate.aio.schema import AsyncProperty, AsyncSchema
-from weaviate.async_client import AsyncClient, AsyncRestT_co
-from weaviate.backup.backup import Backup, BackupInfo
-from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions
-from weaviate.batch.crud_batch import Batch
-from weaviate.batch.results import ImportResult, UpdateResult
-from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
+from weaviate import responses as responses
+from weaviate.aio.backup import AsyncBackup as AsyncBackup
+from weaviate.aio.batch import AsyncBatch as AsyncBatch
+from weaviate.aio.cluster import AsyncCluster as AsyncCluster
+from weaviate.aio.data import AsyncDataObject as AsyncDataObject
+from weaviate.aio.data import AsyncReference as AsyncReference
+from weaviate.aio.query import AsyncAggregateBuilder as AsyncAggregateBuilder
+from weaviate.aio.query import AsyncGetBuilder as AsyncGetBuilder
+from weaviate.aio.query import AsyncQuery as AsyncQuery
+from weaviate.aio.schema import AsyncProperty as AsyncProperty
+from weaviate.aio.schema import AsyncSchema as AsyncSchema
+from weaviate.async_client import AsyncClient as AsyncClient
+from weaviate.async_client import AsyncRestT_co as AsyncRestT_co
+from weaviate.backup.backup import Backup as Backup
+from weaviate.backup.backup import BackupInfo as BackupInfo
+from weaviate.backup.backup_options import BackupLocation as BackupLocation
+from weaviate.backup.backup_options import BackupOptions as BackupOptions
+from weaviate.backup.backup_options import RestoreOptions as RestoreOptions
+from weaviate.batch.crud_batch import Batch as Batch
+from weaviate.batch.results import ImportResult as ImportResult
+from weaviate.batch.results import UpdateResult as UpdateResult
+from weaviate.batch.settings import Callback as Callback
+from weaviate.batch.settings import WeaviateErrorRetryConf as WeaviateErrorRetryConf
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checked_queries as queries
 from weaviate.classes._typing import selections as selected
-from weaviate.classes._typing.by_checker import COMPUTED, BuiltDict, BuiltNames, Computed
-from weaviate.classes._typing.rest import AsyncRest, Rest
-from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
-from weaviate.classes.queries import Selection
-from weaviate.classes.record import A, Model, Typed, WithVectorNames
-from weaviate.classes.relations import ReferenceExpression
-from weaviate.client import Client, RestT_co
-from weaviate.cluster.cluster import Cluster
-from weaviate.config import Retry
-from weaviate.data.crud_data import DataObject
-from weaviate.data.export import AsyncExport, Export
-from weaviate.data.references.crud_references import Reference
-from weaviate.data.replication import ConsistencyLevel
-from weaviate.files.sources import AsyncObjects, FileOptions, IfExists, Objects, UuidSource, VectorSource
-from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.argument_checker import Where
-from weaviate.gql.get import GetBuilder, LinkTo
-from weaviate.gql.query import Query
-from weaviate.schema.crud_schema import Schema, Tenant
-from weaviate.schema.properties.crud_properties import Property
-from weaviate.schema.types import ClassSettings, PropertySettings
-from weaviate.types import (
-    UUID,
-    AnyDict,
-    ClassName,
-    JsonObject,
-    PydanticModel,
-    SequenceNotStr,
-    TimeoutConfig,
-    VectorInput,
-)
+from weaviate.classes._typing.by_checker import COMPUTED as COMPUTED
+from weaviate.classes._typing.by_checker import BuiltDict as BuiltDict
+from weaviate.classes._typing.by_checker import BuiltNames as BuiltNames
+from weaviate.classes._typing.by_checker import Computed as Computed
+from weaviate.classes._typing.rest import AsyncRest as AsyncRest
+from weaviate.classes._typing.rest import Rest as Rest
+from weaviate.classes.expressions import Condition as Condition
+from weaviate.classes.expressions import Selectable as Selectable
+from weaviate.classes.expressions import UseHasWordsOrFieldTokenization as UseHasWordsOrFieldTokenization
+from weaviate.classes.queries import Selection as Selection
+from weaviate.classes.record import A as A
+from weaviate.classes.record import Model as Model
+from weaviate.classes.record import Typed as Typed
+from weaviate.classes.record import WithVectorNames as WithVectorNames
+from weaviate.classes.relations import ReferenceExpression as ReferenceExpression
+from weaviate.client import Client as Client
+from weaviate.client import RestT_co as RestT_co
+from weaviate.cluster.cluster import Cluster as Cluster
+from weaviate.config import Retry as Retry
+from weaviate.data.crud_data import DataObject as DataObject
+from weaviate.data.export import AsyncExport as AsyncExport
+from weaviate.data.export import Export as Export
+from weaviate.data.references.crud_references import Reference as Reference
+from weaviate.data.replication import ConsistencyLevel as ConsistencyLevel
+from weaviate.files.sources import AsyncObjects as AsyncObjects
+from weaviate.files.sources import FileOptions as FileOptions
+from weaviate.files.sources import IfExists as IfExists
+from weaviate.files.sources import Objects as Objects
+from weaviate.files.sources import UuidSource as UuidSource
+from weaviate.files.sources import VectorSource as VectorSource
+from weaviate.gql.aggregate import AggregateBuilder as AggregateBuilder
+from weaviate.gql.argument_checker import Where as Where
+from weaviate.gql.get import GetBuilder as GetBuilder
+from weaviate.gql.get import LinkTo as LinkTo
+from weaviate.gql.query import Query as Query
+from weaviate.schema.crud_schema import Schema as Schema
+from weaviate.schema.crud_schema import Tenant as Tenant
+from weaviate.schema.properties.crud_properties import Property as Property
+from weaviate.schema.types import ClassSettings as ClassSettings
+from weaviate.schema.types import PropertySettings as PropertySettings
+from weaviate.types import UUID as UUID
+from weaviate.types import AnyDict as AnyDict
+from weaviate.types import ClassName as ClassName
+from weaviate.types import JsonObject as JsonObject
+from weaviate.types import PydanticModel as PydanticModel
+from weaviate.types import SequenceNotStr as SequenceNotStr
+from weaviate.types import TimeoutConfig as TimeoutConfig
+from weaviate.types import VectorInput as VectorInput
 
-__all__ = [
-    "COMPUTED",
-    "UUID",
-    "A",
-    "AggregateBuilder",
-    "AnyDict",
-    "AsyncAggregateBuilder",
-    "AsyncBackup",
-    "AsyncBatch",
-    "AsyncClient",
-    "AsyncCluster",
-    "AsyncDataObject",
-    "AsyncExport",
-    "AsyncGetBuilder",
-    "AsyncObjects",
-    "AsyncProperty",
-    "AsyncQuery",
-    "AsyncReference",
-    "AsyncRest",
-    "AsyncRestT_co",
-    "AsyncSchema",
-    "Backup",
-    "BackupInfo",
-    "BackupLocation",
-    "BackupOptions",
-    "Batch",
-    "BuiltDict",
-    "BuiltNames",
-    "Callback",
-    "ClassName",
-    "ClassSettings",
-    "Client",
-    "Cluster",
-    "Computed",
-    "Condition",
-    "ConsistencyLevel",
-    "DataObject",
-    "Export",
-    "FileOptions",
-    "GetBuilder",
-    "IfExists",
-    "ImportResult",
-    "JsonObject",
-    "LinkTo",
-    "Model",
-    "Objects",
-    "Property",
-    "PropertySettings",
-    "PydanticModel",
-    "Query",
-    "Reference",
-    "ReferenceExpression",
-    "Rest",
-    "RestT_co",
-    "RestoreOptions",
-    "Retry",
-    "Schema",
-    "Selectable",
-    "Selection",
-    "SequenceNotStr",
-    "Tenant",
-    "TimeoutConfig",
-    "Typed",
-    "UpdateResult",
-    "UseHasWordsOrFieldTokenization",
-    "UuidSource",
-    "VectorInput",
-    "VectorSource",
-    "WeaviateErrorRetryConf",
-    "Where",
-    "WithVectorNames",
-    "arguments",
-    "dicts",
-    "queries",
-    "responses",
-    "selected",
-]
+__all__ = ["dicts", "queries", "selected"]  # an import under another name is no export

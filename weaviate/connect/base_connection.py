@@ -14,8 +14,8 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import urljoin, urlsplit
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import release_numbers
-from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.authentication import RenewalUnavailableError, with_advice_on_credentials
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import (
@@ -77,14 +77,7 @@ _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method
 _SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
 
 
-def _with_defaults(stored: State) -> State:
-    blank = BaseConnection(
-        stored["_transport"], url=stored["address"], timeouts=stored["timeouts"], retry=stored["retry_policy"]
-    )
-    return vars(blank) | {"has_user_transport": not stored.pop("is_remote", False)} | stored
-
-
-@upgrade_pickles(_with_defaults)
+@upgrade_pickles
 class BaseConnection:
     """The base of `Connection` and `AsyncConnection`: encoding, authorization, redirects, retries and logging.
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote
 
-from weaviate._core.pickles import former_names
+from weaviate._compat.pickles import former_names
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
@@ -22,7 +22,8 @@ if TYPE_CHECKING:
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Request, Response
     from weaviate.types import JsonObject
-
+else:
+    __getattr__ = former_names(__name__)
 
 FIRST_WITH_MESSAGES = (1, 38, 3)
 MESSAGE_PATH = "/v1/grpc-web/"
@@ -172,10 +173,6 @@ def may_have_stored(response: Response) -> bool:
     if is_from_message_api(response) and (response.status_code != 200 or batch_errors(response) is not None):
         return b"panic" in response.content
     return response.status_code == 200 or response.status_code >= 500
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__, ServerApis="weaviate.connect.server_apis")
 
 
 # Messages in the framing of gRPC-Web, for proxies that don't pass the Connect protocol.

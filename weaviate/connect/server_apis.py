@@ -7,7 +7,7 @@ import time
 from math import inf
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
-from weaviate._core.pickles import State, upgrade_pickles
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_framing_refused, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.retry import backoff
@@ -37,11 +37,7 @@ LOCAL_TIME_HEADER = "x-weaviate-local-time"
 _LOG = logging.getLogger("weaviate")
 
 
-def _with_defaults(stored: State) -> State:
-    return {name: stored.get(name, default) for name, default in vars(ServerApis()).items()}
-
-
-@upgrade_pickles(_with_defaults)
+@upgrade_pickles
 class ServerApis:
     """A client's knowledge of which server APIs work. Its connections, queries, batches and exports share it.
 

@@ -36,7 +36,7 @@ class ArrowColumns:
     column `vector`.
     """
 
-    has_twin = False  # pickles of 0.4.0 lack it
+    has_twin = False
 
     def __init__(
         self, properties: Sequence[JsonObject], vectors: Sequence[str], definition: JsonObject | None = None

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVa
 
 from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import multi_vector_names
-from weaviate._core.pickles import upgrade_pickles
 from weaviate._server.catalog import Catalog
 from weaviate.connect.flow import OneDeadline
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
@@ -28,7 +28,7 @@ from weaviate.gql.document import (
     print_node,
     print_short,
 )
-from weaviate.gql.execute import default_settings, run_query, with_renewed_settings
+from weaviate.gql.execute import default_settings, run_query
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.where import both_filters, where_node
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
@@ -67,7 +67,7 @@ _OWN_CHECKS = {
 """The builder method to call for each argument that needs more checks than its generated type provides."""
 
 
-@upgrade_pickles(with_renewed_settings)
+@upgrade_pickles
 class QueryBuilder(ABC, Generic[Answer]):
     """A query that can be built, copied and printed. `Answer` is the type that `do` returns."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode
 
-    from weaviate._core.pickles import State
     from weaviate.config import Config
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
@@ -77,19 +76,6 @@ class QuerySettings:
 
             validation = SchemaCheck(catalog.apis, catalog) if catalog else SchemaCheck(ServerApis())
         return cls(checker, config.raise_graphql_errors, validation, send)
-
-
-def with_renewed_settings(stored: State) -> State:
-    """Upgrade the unpickled state of a builder or resource by rebuilding its `_settings` from its `_connection`.
-
-    Only `send` and `validation` are rebuilt. This function is passed to `upgrade_pickles`.
-    """
-    connection, settings = stored["_connection"], stored["_settings"]
-    if (api := getattr(settings.send, "__self__", None)) is not None:
-        settings = replace(settings, send=type(api)(connection).execute)
-    if settings.validation is not None:
-        settings = replace(settings, validation=type(settings.validation)(connection.apis, Catalog.of(connection)))
-    return stored | {"_settings": settings}
 
 
 @cache

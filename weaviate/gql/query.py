@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type
-from weaviate._core.pickles import upgrade_pickles
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.execute import QueryText, default_settings, run_query, with_renewed_settings
+from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetBuilder, GetQuery
 from weaviate.gql.multi_get import MultiGetBuilder
 from weaviate.types import is_list_or_tuple
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     Third = TypeVar("Third")
 
 
-@upgrade_pickles(with_renewed_settings)
+@upgrade_pickles
 class Query:
     """Creates query builders and sends GraphQL texts."""
 

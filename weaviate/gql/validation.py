@@ -35,6 +35,7 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
+from weaviate._compat.pickles import former_names
 from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
 from weaviate._core.definitions import has_tenants, properties_by_name, reference_targets
 from weaviate._core.hints import did_you_mean
@@ -51,6 +52,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.server_apis import ServerApis
     from weaviate.types import JsonObject
+else:
+    __getattr__ = former_names(__name__)
 
 _RULES = (
     FieldsOnCorrectTypeRule,
@@ -143,10 +146,6 @@ def _unless_equal(known: ServerClasses | None) -> Flow[ServerClasses]:
     """Fetch the server's classes. If they are unchanged, return `known`, to reuse its cached GraphQL schema."""
     found = yield from read_server_classes()
     return known if known is not None and known == found else found
-
-
-def schema_errors() -> None:
-    """Do nothing. Pickles of 0.3.0 name this function in their `SchemaCheck`, which is replaced when they load."""
 
 
 def is_about_addition(error: str, tables: MessageTables) -> bool:

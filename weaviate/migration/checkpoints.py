@@ -30,7 +30,7 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, W
 from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Callable, Collection, Sequence
 
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
@@ -44,14 +44,11 @@ REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from it
 FILLED_AT = "filled at "
 """The prefix of a class identity that is a timestamp. It can't be the start of a shard name, which has no spaces."""
 
-_INFERRED = "inferred later"
+INFERRED = "inferred later"
 """The second item of a class identity that a later run inferred, because the run that filled the class stored none."""
 
 FORMAT = 2
-"""The version of the checkpoint format.
-
-Version 0.3.0 wrote format 1, which has no `format` field and no `source_definition`. Its copies have no mark.
-"""
+"""The version of the checkpoint format. A checkpoint without the field `format` has format 1."""
 
 
 class TakenOverError(MigrationError):
@@ -148,10 +145,7 @@ class Checkpoint:
     refilled_to: Sequence[str] = ("", "")
     """The cursor of the refill: the tenant and the uuid of the last object that was written back."""
     refilled_shards: Sequence[str] | None = None
-    """The identity of the successor, as `evidence.identify` returns it.
-
-    Version 0.4.0 stored only shard names here, and only for a refill.
-    """
+    """The identity of the successor, as `evidence.identify` returns it."""
     read_only_shards: Sequence[str] = ()
     """The shards or tenants of the source that were read-only before the migration."""
     compressed: Sequence[str] = ()
@@ -266,14 +260,19 @@ class CheckpointKeeper:
                 raise TakenOverError(f"another run has just begun to change {self.name}: let it finish") from error
             raise
 
-    def take_over(self) -> Flow[None]:
+    def take_over(self, upgrade: Callable[[Checkpoint, int], Checkpoint]) -> Flow[None]:
         """Make this run the owner of an existing checkpoint.
 
         The state is then read again, because the previous owner may have changed it since the plan was made.
+        `upgrade` gets the stored state and the time of its last write. Its result is stored with the new owner.
         """
         stored = yield from _read(self._class_name)
-        identity_update = _missing_identity(stored) if stored else {}
-        yield from self._write({"owner": self._owner} | identity_update)
+        update = {"owner": self._owner}
+        if stored:
+            found = _decoded(stored["properties"]["state"])
+            if (upgraded := upgrade(found, stored["lastUpdateTimeUnix"])) != found:
+                update["state"] = _encoded(upgraded)
+        yield from self._write(update)
         properties = yield from self.check()
         state = _decoded(properties["state"])
         if state.order != self.state.order:
@@ -304,33 +303,13 @@ class CheckpointKeeper:
         expect_success(response, f"Write the state to {name}")
 
 
-def _missing_identity(stored: JsonObject) -> JsonObject:
-    """Return the update that adds the successor's identity to a checkpoint, or {} if no update is needed or possible.
-
-    The successor is the class that has the objects in the end. Its identity is a value that distinguishes it from a
-    later class with the same name.
-
-    An earlier version of this client may have filled the successor without storing an identity. The successor had its
-    objects when the checkpoint was last written, so that timestamp can serve as the identity. The next write of the
-    checkpoint overwrites the timestamp, so that write has to store it.
-
-    If the earlier run saw writes of other programs, the timestamp proves nothing: they may have replaced the class.
-    """
-    state = _decoded(stored["properties"]["state"])
-    is_filled = any(state.refilled_to) if state.order.refills else state.phase != "copy"
-    if state.refilled_shards or state.doubt or not is_filled:
-        return {}
-    identity = [f"{FILLED_AT}{stored['lastUpdateTimeUnix']}", _INFERRED]
-    return {"state": _encoded(replace(state, refilled_shards=identity))}
-
-
 def has_own_identity(state: Checkpoint) -> bool:
     """Return True if the checkpoint has an identity that was stored by the run that filled the new class.
 
     The identity is a list of shard names or a timestamp, which distinguishes the new class from a later class with the
     same name. Returns False if the identity is missing, or if a later run inferred it.
     """
-    return bool(state.refilled_shards) and _INFERRED not in (state.refilled_shards or ())
+    return bool(state.refilled_shards) and INFERRED not in (state.refilled_shards or ())
 
 
 def _encoded(state: Checkpoint) -> str:

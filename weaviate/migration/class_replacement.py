@@ -19,7 +19,6 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
 from weaviate.migration.changes_in_place import change_by_calls, check_settings, without_default_compression
 from weaviate.migration.checkpoints import (
-    FORMAT,
     REFILL_MARK,
     SERVER_ERRORS,
     TakenOverError,
@@ -28,7 +27,6 @@ from weaviate.migration.checkpoints import (
 )
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
-from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
@@ -93,25 +91,6 @@ class ClassReplacement:
     def is_in_use(self) -> bool:
         """True while programs still use the source, which is until the switch begins."""
         return self._condition in {"writable", "read-only"}
-
-    def upgrade_checkpoint(self) -> Flow[None]:
-        """Upgrade a checkpoint that version 0.3.0 of this client wrote to the current format.
-
-        A copy (the new class that receives the objects) now has a mark, which is a word in its definition that
-        identifies the migration. Version 0.3.0 stored no marks. The class with the copy's name gets the mark if
-        `is_unmarked_copy` recognizes it as the copy.
-        """
-        order = self.order
-        state = self._keeper.state
-        if state.format == FORMAT:
-            return
-        inventory = yield from read_inventory(self._version)
-        is_switched = not (yield from is_source_in_use(state, inventory))
-        exists = order.copy in inventory.classes and not (yield from delete_if_half_created(order.copy, inventory))
-        if exists and (yield from is_unmarked_copy(order, inventory, is_switched=is_switched)):
-            yield from schema_calls.update_class(order.marked(inventory.classes[order.copy]))
-        read_only = [name for name, status in state.shards.items() if status == "READONLY"]
-        yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
 
     def copy(self) -> Flow[None]:
         """Copy the objects while the source stays writable.

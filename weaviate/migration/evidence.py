@@ -28,9 +28,6 @@ if TYPE_CHECKING:
     from weaviate.migration.object_access import Pairs
     from weaviate.types import JsonObject
 
-_BATCH_MILLISECONDS = 1_000
-"""The largest difference between the creation times of two objects that may have been written in the same batch."""
-
 
 @dataclass
 class Writes:
@@ -206,38 +203,6 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
     (new,) = kept
     (old,) = found
     return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
-
-
-def is_unmarked_copy(order: CopyOrder, inventory: Inventory, *, is_switched: bool) -> Flow[bool]:
-    """Return True if the class with the copy's name is the copy that version 0.3.0 of this client created.
-
-    The copy is the new class that receives the objects of a migration. Later versions recognize their copy by a mark in
-    its definition, but 0.3.0 stored no mark. The class must have the planned properties and types.
-
-    While the source is still in use (`is_switched` is False), the objects are checked too. An object that the source
-    lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than the objects
-    that both classes share.
-    """
-    copy = inventory.classes[order.copy]
-    found = mismatches(order.definition, copy)
-    if has_tenants(copy) != has_tenants(order.definition):
-        return False
-    if any(each.kind in {"missing property", "type"} for each in found):
-        return False
-    if is_switched or (yield from schema_calls.is_half_created(order.copy, inventory)):
-        return True
-    source = inventory.classes[order.source]
-    newest_shared = 0
-    newest_other = 0
-    tenants = yield from schema_calls.active_tenants(source)
-    for tenant in (yield from schema_calls.active_tenants(copy)):
-        ours = ObjectAccess(copy, tenant)
-        while page := (yield from ours.next_page(vectors=False)):
-            shared = (yield from ObjectAccess(source, tenant).read(page)) if tenant in tenants else {}
-            times = {uuid: item["creationTimeUnix"] for uuid, item in page.items()}
-            newest_shared = max([newest_shared, *(times[uuid] for uuid in shared)])
-            newest_other = max([newest_other, *(times[uuid] for uuid in page.keys() - shared.keys())])
-    return newest_other <= newest_shared + _BATCH_MILLISECONDS
 
 
 def _is_contained(converter: ObjectConverter, *, accepts_newer: bool = False) -> Flow[bool]:

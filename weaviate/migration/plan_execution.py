@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 import orjson
 
+from weaviate._compat.old_checkpoints import take_over_and_upgrade
 from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, referred_classes, section
 from weaviate._core.marks import under_alias
 from weaviate._core.objects import as_row, vectors_of
@@ -245,14 +246,12 @@ class _Execution:
                 yield from gate.delete_empty_checkpoint(plan.name, self._inventory)
             return
         keeper = CheckpointKeeper(plan.name, plan.interrupted)
-        yield from keeper.take_over()
-        earlier = self._replacement(plan, keeper)
-        yield from earlier.upgrade_checkpoint()
+        yield from take_over_and_upgrade(keeper, self._version)
         if plan.is_continued:
             yield from keeper.save(order=plan.order)
             self._unfinished[plan.name] = self._replacement(plan, keeper)
         else:
-            yield from earlier.discard()
+            yield from self._replacement(plan, keeper).discard()
 
     def _begin(self, plan: ClassPlan) -> Flow[None]:
         """Check that the plan for a class is still valid, and store its first checkpoint."""

@@ -7,6 +7,7 @@ from difflib import get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
 
+from weaviate._compat.old_checkpoints import is_unmarked_copy
 from weaviate._core.definitions import (
     names_of_hashes,
     properties_by_name,
@@ -25,7 +26,6 @@ from weaviate.classes.missing_values import MissingValues
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.migration.changes_in_place import can_change_in_place
 from weaviate.migration.checkpoints import (
-    FORMAT,
     CopyOrder,
     checkpoint_class,
     has_checkpoint_class,
@@ -35,7 +35,6 @@ from weaviate.migration.checkpoints import (
 from weaviate.migration.class_comparison import compare_class, vector_obstacles
 from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.copy_effects import with_effects
-from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.expiry_effects import with_expiry
 from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
 from weaviate.migration.object_access import ObjectAccess
@@ -331,9 +330,7 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, inventor
     old = checkpoint.order
     order = plan.order
     is_ours = old.copy not in inventory.classes or old.is_copy(inventory.classes[old.copy])
-    if not is_ours and checkpoint.format < FORMAT:
-        is_ours = yield from is_unmarked_copy(old, inventory, is_switched=False)
-    if not is_ours:
+    if not is_ours and not (yield from is_unmarked_copy(checkpoint, inventory, is_switched=False)):
         change = SchemaChange(f"end an unfinished run, and leave {old.copy} alone, which is not its copy", "call")
     elif order and _can_continue(old, order, inventory):
         order = replace(order, copy=old.copy, definition=order.definition | {"class": old.copy})

@@ -7,7 +7,6 @@
     dicts.pyi, rest.pyi     the dicts of requests and responses, and `client.rest`
     by_checker.pyi          the types that differ between checkers. Each checker has a file `for_...pyi`
     generated/              the methods of the client and the clauses, written by `scripts/codegen`
-    released_clauses.pyi    the clauses for the stubs of 0.4.0 and 0.5.0
 
 CONTRIBUTING.md follows one call through these files.
 """

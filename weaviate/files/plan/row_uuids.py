@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
+from weaviate._compat.legacy_uuids import LegacyUuids
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
-from weaviate.files.plan.legacy_uuids import LegacyUuids
 from weaviate.files.plan.number_spellings import NumberSpellings
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 

@@ -1,0 +1,7 @@
+"""Compatibility with earlier releases of this package. Compatibility with weaviate-client 3 is not here.
+
+* `pickles` has the tables of moved names and added attributes.
+* `old_checkpoints` upgrades the checkpoint of a migration that an earlier release began.
+* `legacy_uuids` computes the uuids that earlier releases gave to imported rows.
+* The `.pyi` files serve the stubs that earlier releases generated.
+"""
