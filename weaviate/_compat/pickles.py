@@ -95,7 +95,8 @@ def _computed(kind: Any, stored: State) -> State:
             )
             return {**vars(blank), "has_user_transport": not stored.pop("is_remote", False), **stored}
         case "ServerApis":
-            return {name: stored.get(name, default) for name, default in vars(kind()).items()}
+            defaults: State = kind().__dict__
+            return {name: stored.get(name, default) for name, default in defaults.items()}
         case "Query" | "QueryBuilder" | "TypedGetQuery":
             return stored | {"_settings": _renewed(stored["_settings"], stored["_connection"])}
         case "_FieldReader":
