@@ -1,5 +1,5 @@
 # Made by `weaviate-codegen classes`. Not to be edited: run it again instead.
-# pyright: standard
+# pyright: standard, reportIncompatibleMethodOverride=false
 # pyrefly: ignore-errors
 # ty: ignore[incompatible-attribute-override, incompatible-mutable-override, invalid-base, unused-ignore-comment]
 """Typed classes, one for each class of a Weaviate schema."""
@@ -102,4 +102,4 @@ def __getattr__(name: str) -> typing.Any:
     return wv.client_name(globals(), name)
 
 
-__all__ += wv.client_names(globals())  # pyright: ignore[reportUnsupportedDunderAll]
+__all__ += list(wv.client_names(globals()))  # pyright: ignore[reportUnsupportedDunderAll]

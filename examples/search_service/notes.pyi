@@ -237,15 +237,33 @@ _KnownProperties = _TypedDict_(
 
 _ClassAndProperties = _TypeVar_("_ClassAndProperties", typing.Literal["Note"] | NoteProperty, bytes, int)
 
-class _Selections:
+class _Selections(typing.Generic[_State]):
     @_overload_
     def __call__(
-        self, class_name: type[wv.Model], properties: list[object] | object = ..., **options: _Any_,
+        self, class_name: type[tables.HasOwner[tables.Owner]], properties: tables.Items[tables.Owner, tables.Tag],
+        **options: _Any_,
     ) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(self, class_name: str, properties: None = ..., **options: _Any_) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], properties: checker.NameSelection[NoteProperty | dicts.Selected],
+        **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *properties: *tuple[NoteProperty | dicts.Selected], **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Note"], *, properties: NoteProperty | dicts.Selected, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -254,10 +272,7 @@ class _Selections:
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: _ClassAndProperties,
-        properties: _Sequence_[_ClassAndProperties | dicts.Selected] | _ClassAndProperties | dicts.Selected
-        | None = ...,
-        **options: _Any_,
+        self, class_name: _ClassAndProperties, properties: _Sequence_[_ClassAndProperties] | _ClassAndProperties,
     ) -> _NoResult_: ...
 
 class _Writes:
@@ -649,7 +664,8 @@ class TypedClient(resources.CheckedClient[_RestT_co_]):
         _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
     ]
     query: resources.CheckedQuery[
-        queries.TenantMissing, _Gets[queries.TenantMissing], _Aggregates[queries.TenantMissing], _Selections,
+        queries.TenantMissing, _Gets[queries.TenantMissing], _Aggregates[queries.TenantMissing],
+        _Selections[queries.TenantMissing],
     ]
     rest: _Rest_
     def __with_tenant__(self) -> TenantClient[_RestT_co_]: ...
@@ -661,7 +677,9 @@ class TenantClient(TypedClient[_RestT_co_]):
     data_object: resources.ReadyDataObject[
         _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
     ]
-    query: resources.CheckedQuery[queries.Ready, _Gets[queries.Ready], _Aggregates[queries.Ready], _Selections]
+    query: resources.CheckedQuery[
+        queries.Ready, _Gets[queries.Ready], _Aggregates[queries.Ready], _Selections[queries.Ready],
+    ]
 
 class AsyncTypedClient(resources.AsyncCheckedClient[_AsyncRestT_co_]):
     """`weaviate.AsyncClient`, whose calls are checked against the schema."""
@@ -673,7 +691,8 @@ class AsyncTypedClient(resources.AsyncCheckedClient[_AsyncRestT_co_]):
         _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
     ]
     query: resources.AsyncCheckedQuery[
-        queries.TenantMissing, _AsyncGets[queries.TenantMissing], _AsyncAggregates[queries.TenantMissing], _Selections,
+        queries.TenantMissing, _AsyncGets[queries.TenantMissing], _AsyncAggregates[queries.TenantMissing],
+        _Selections[queries.TenantMissing],
     ]
     rest: _AsyncRest_
     def __with_tenant__(self) -> AsyncTenantClient[_AsyncRestT_co_]: ...
@@ -686,5 +705,5 @@ class AsyncTenantClient(AsyncTypedClient[_AsyncRestT_co_]):
         _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
     ]
     query: resources.AsyncCheckedQuery[
-        queries.Ready, _AsyncGets[queries.Ready], _AsyncAggregates[queries.Ready], _Selections,
+        queries.Ready, _AsyncGets[queries.Ready], _AsyncAggregates[queries.Ready], _Selections[queries.Ready],
     ]

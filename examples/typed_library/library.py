@@ -1,5 +1,5 @@
 # Made by `weaviate-codegen classes`. Not to be edited: run it again instead.
-# pyright: standard
+# pyright: standard, reportIncompatibleMethodOverride=false
 # pyrefly: ignore-errors
 # ty: ignore[incompatible-attribute-override, incompatible-mutable-override, invalid-base, unused-ignore-comment]
 """Typed classes, one for each class of a Weaviate schema."""

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from weaviate_codegen.classes.schema import Class, Nested, Property
 
 _INTRODUCTION = '''\
-# pyright: standard
+# pyright: standard, reportIncompatibleMethodOverride=false
 # pyrefly: ignore-errors
 # ty: ignore[incompatible-attribute-override, incompatible-mutable-override, invalid-base, unused-ignore-comment]
 """Typed classes, one for each class of a Weaviate schema."""
@@ -38,7 +38,7 @@ def __getattr__(name: str) -> typing.Any:
     return wv.client_name(globals(), name{api})
 
 
-__all__ += wv.client_names(globals())  # pyright: ignore[reportUnsupportedDunderAll]
+__all__ += list(wv.client_names(globals()))  # pyright: ignore[reportUnsupportedDunderAll]
 '''
 
 

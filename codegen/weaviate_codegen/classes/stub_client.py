@@ -79,4 +79,4 @@ def _resources_for_objects(prefix: str, *, is_ready: bool) -> Iterator[str]:
     yield f"    batch: resources.{prefix}{kind}Batch[{names}, _Writes, _Deletes, _Updates]"
     yield f"    data_object: resources.{prefix}{kind}DataObject[{names}, _Writes, {reads}]"
     queries = f"_{prefix}Gets[{state}], _{prefix}Aggregates[{state}]"
-    yield f"    query: resources.{prefix}CheckedQuery[{state}, {queries}, _Selections]"
+    yield f"    query: resources.{prefix}CheckedQuery[{state}, {queries}, _Selections[{state}]]"

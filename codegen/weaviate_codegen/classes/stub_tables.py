@@ -44,7 +44,8 @@ class Tables:
         # pyright solves this variable with the names of the given class. A variable needs at least two choices.
         choices = [f"{literal([item.name])} | {self._name(item, 'Property')}" for item in self._classes]
         yield f'_ClassAndProperties = _TypeVar_("_ClassAndProperties", {", ".join([*choices, "bytes", "int"])})\n'
-        yield _table("_Selections", self._selections())
+        # pyright explains only the errors of a union's last member, and puts those without a type parameter first.
+        yield _table("_Selections(typing.Generic[_State])", self._selections())
         yield _table("_Writes", self._writes())
         yield _table("_Deletes", self._deletes())
         yield _table("_Updates", self._updates())
@@ -71,12 +72,22 @@ class Tables:
     def _selections(self) -> Iterator[str]:
         """Yield the rows with which pyright checks and completes the properties of `get`."""
         # If the type of a list has an `Any` inside, as in `Article[Any]`, pyright goes on to try all other rows.
-        yield f"({_TYPED}, properties: list[object] | object = ..., {_OPTIONS}) -> _NoResult_"
+        items = "properties: tables.Items[tables.Owner, tables.Tag]"
+        yield f"(class_name: type[tables.HasOwner[tables.Owner]], {items}, {_OPTIONS}) -> _NoResult_"
+        yield f"({_TYPED}, {_REST}) -> _NoResult_"
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> _NoResult_"
+        yield f"(class_name: str, properties: None = ..., {_OPTIONS}) -> _NoResult_"
+        selected = {_named(item): f"{self._name(item, 'Property')} | dicts.Selected" for item in self._classes}
+        for named, names in selected.items():
+            yield f"({named}, properties: checker.NameSelection[{names}], {_OPTIONS}) -> _NoResult_"
+        # At a positional parameter, pyright completes the names of all rows together. It skips an unpacked tuple.
+        for named, names in selected.items():
+            yield f"({named}, *properties: *tuple[{names}], {_OPTIONS}) -> _NoResult_"
+            yield f"({named}, *, properties: {names}, {_OPTIONS}) -> _NoResult_"
         yield f"(class_name: str, {_COMPUTED_SELECTION}) -> _NoResult_"
-        one = "_ClassAndProperties | dicts.Selected"
-        properties = f"properties: _Sequence_[{one}] | {one} | None = ..."
-        yield f"(class_name: _ClassAndProperties, {properties}, {_OPTIONS}) -> _NoResult_"
+        # No right call reaches this row. pyright takes its completions and its error message from it.
+        properties = "properties: _Sequence_[_ClassAndProperties] | _ClassAndProperties"
+        yield f"(class_name: _ClassAndProperties, {properties}) -> _NoResult_"
 
     def _query(self, item: Class, kind: str) -> str:
         return f"{self._name(item, kind)}[{'_State' if item.multi_tenant else 'queries.Ready'}]"

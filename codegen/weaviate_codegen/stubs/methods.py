@@ -70,6 +70,8 @@ class Methods:
         if key in writers:
             method = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
             written = list(writers[key](method))
+        elif self._checker is Checker.OTHERS and key in {"DataObject.delete", "DataObject.exists"}:
+            written = _with_level_by_position(definitions[-1])
         elif self._checker is Checker.OTHERS:  # these check no name, so only a tenant needs a signature
             written = list(definitions) if key in NEEDS_TENANT else []
         elif key in _DEFINITIONS:
@@ -223,6 +225,12 @@ class Methods:
     def _built(self, method: Signature, name: str) -> Signature:
         """Return the overload that takes a dict in a variable as `name`."""
         return method.required(name, "BuiltDict[Computed]").for_computed(self._checker)
+
+
+def _with_level_by_position(method: Signature) -> list[Signature]:
+    """Return overloads with which ty and pyrefly check a consistency level that follows a typed class."""
+    by_keyword = method.required_keyword("consistency_level", "str")
+    return [_with_enums(method), method.required("class_name", "str"), by_keyword]
 
 
 def _left_to_table(method: Signature) -> Signature:

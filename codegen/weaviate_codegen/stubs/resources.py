@@ -64,6 +64,8 @@ _TABLES = {
 }
 """The type parameter through which a method gets its table."""
 
+_WITHOUT_RESULTS = ("_Deletes", "_Updates", "_Writes")
+
 _INVARIANT = ("_Checks", "_Client", "_Reference", "_String", "_Untenanted")
 _COVARIANT = sorted({*_TABLES.values(), "_Result", "_Selections"})
 VARIABLES = [
@@ -80,7 +82,7 @@ def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
     for key in NEEDS_TENANT:
         name, method = key.split(".")
         definition = sources.methods(RESOURCES[name].modules[0], name)[method][-1]
-        # Messages show this name. pyright infers a lambda from the member of a union that is last in the alphabet.
+        # Messages show this name. pyright sorts a union by name, and infers a lambda from its last member.
         title = f"AddTenantTo{_title(key).removeprefix('DataObject')}"
         checks[key] = _Callable(title, tenant_checks(definition, key, checker), checker)
         yield from checks[key].lines()
@@ -139,10 +141,13 @@ def _signatures(
     key: str, blocking: list[Signature], awaited: list[Signature], checker: Checker
 ) -> tuple[_Callable, _Callable]:
     """Return the signature of a method for both clients. They share a class if `await` is the only difference."""
+    name, async_name = _title(key), f"Async{_title(key)}"
+    if checker is Checker.OTHERS:  # pyrefly sorts a union by name too, and shows only its last member in editors
+        name, async_name = (re.sub("(?<=.)([A-Z])", r"_\1", each).lower() for each in (name, async_name))
     result, *other_results = {each.returns for each in blocking}
     if other_results or awaited != [replace(each, is_async=True) for each in blocking]:
-        return _Callable(_title(key), blocking, checker), _Callable(f"Async{_title(key)}", awaited, checker)
-    shared = _Callable(_title(key), [replace(each, returns="_Result", is_async=False) for each in awaited], checker)
+        return _Callable(name, blocking, checker), _Callable(async_name, awaited, checker)
+    shared = _Callable(name, [replace(each, returns="_Result", is_async=False) for each in awaited], checker)
     return replace(shared, result=result), replace(shared, result=f"tables.Awaited[{result}]")
 
 
@@ -183,7 +188,10 @@ def _inner_resources(name: str, prefix: str) -> Iterator[str]:
 
 def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> Iterator[str]:
     """Yield a method as the union of all that a call must fit, and the docstring that editors show for it."""
-    members = [str(each) for each in (signature, tenant_check, _TABLES.get(key)) if each]
+    table = _TABLES.get(key)
+    if signature.checker is Checker.OTHERS and table in _WITHOUT_RESULTS:  # there, these would check nothing
+        table = None
+    members = [str(each) for each in (signature, tenant_check, table) if each]
     if key == "Query.get" and signature.checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
         members.append("_Selections")
     yield wrap(f"    {key.partition('.')[2]}: {' | '.join(members)}")

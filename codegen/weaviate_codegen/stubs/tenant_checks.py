@@ -55,7 +55,9 @@ def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signatu
 
 def _without_tenant(anything: Signature, method: Signature, first: str | None, checker: Checker) -> Iterator[Signature]:
     name = _class_parameter(method)
-    if first:
+    if first and method.type_of("data_object"):  # a typed object takes only keywords
+        yield replace(anything, parameters=(replace(anything.parameters[0], type=first), _KWARGS))
+    elif first:
         yield _up_to(anything, method.parameters[0].name, first)
     names = "str" if checker is Checker.OTHERS else "_Untenanted"
     classes = f"{names} | type[queries.NeedsNoTenant]"

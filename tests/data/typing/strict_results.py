@@ -228,9 +228,10 @@ def iterations_and_exports_have_vectors_and_times(client: Client, typed: TypedCl
     for ticket in client.data_object.iterate(Ticket, include=["vector"], properties=[Ticket.subject]):
         print(ticket.subject, ticket.additional.vector, ticket.additional.creation_time)
         ticket.body  # mistake
-    for article in typed.data_object.export(Article, vectors=True, properties=[Article.title]):
-        print(article.title, article.additional.vector, article.additional.last_update_time)
-        article.body  # mistake
+    for batch in typed.data_object.export(Article, vectors=True, properties=[Article.title]):
+        for article in batch:
+            print(article.title, article.additional.vector, article.additional.last_update_time)
+            article.body  # mistake
 
 
 def a_search_gives_only_its_own_scores(client: Client, typed: TypedClient) -> None:

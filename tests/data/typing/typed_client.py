@@ -107,6 +107,13 @@ def variables_get_other_results(client: weaviate.Client) -> None:
     print(result, items, nodes, {**schema}, schema | {"a": 1})
 
 
+def classes_share_a_property(client: TypedClient) -> None:
+    client.query.get("Article", ["title"])
+    client.query.get("Journal", ["title"])
+    client.query.get("Journal", "title")
+    client.query.get("Author", ["title"])  # mistake
+
+
 def forms_of_v3(client: TypedClient, uuid: UUID, words: list[str]) -> None:
     query = client.query.get("Article", ("title", "body"))
     query.with_where({"path": "title", "operator": "Equal", "valueString": "a"})

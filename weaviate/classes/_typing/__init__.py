@@ -1,6 +1,6 @@
 """The types of `TypedClient` and of typed queries. Only type checkers read this folder.
 
-    entries.pyi             what the stub of a schema tells the client about its classes
+    tables.pyi              how a call is checked, and what the stub of a schema adds to that
     queries.pyi             the query builders
     checks.pyi              how a clause learns the names of its class
     selections.pyi          how a result learns what its query selected

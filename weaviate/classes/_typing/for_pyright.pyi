@@ -149,8 +149,8 @@ Result = TypeVar("Result")
 # overloads: with a union, pyright takes four times as long for each call.
 NameSelection: TypeAlias = _Twice[str | LinkTo | Literal[0], _T]
 
-# pyright infers a list again for each row of a table in which it has another type. So these rows take all written
-# names, and the table `_Selections` checks them against the class, in one row.
+# pyright infers a list again for each row in which it has another type, and for a typed class it tries all rows of the
+# table that has the results. So those rows take all written names, and the table `_Selections` checks them.
 _Written: TypeAlias = LiteralString | Unchecked | LinkTo
 WrittenNames = TypeAliasType("WrittenNames", Sequence[_Written] | _Written | None, type_params=(_T,))
 

@@ -17,6 +17,8 @@ from os import PathLike
 from typing import Any, TypeAlias, TypeVar
 
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
+from weaviate.classes._typing.by_checker import HasOwner
+from weaviate.classes._typing.selections import Items, Owner, Tag
 from weaviate.classes.record import Model
 from weaviate.data.export import AsyncExport, Export
 from weaviate.gql.aggregate import AggregateBuilder
@@ -32,9 +34,13 @@ __all__ = [
     "Awaited",
     "Export",
     "GetBuilder",
+    "HasOwner",
+    "Items",
     "Iterator",
     "JsonObject",
     "NoDict",
+    "Owner",
+    "Tag",
 ]
 
 _T = TypeVar("_T")

@@ -118,7 +118,7 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
@@ -194,7 +194,7 @@ class AddTenantToBatchImportObjects(Generic[_Untenanted]):
 
 class AddTenantToCreate(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
@@ -311,7 +311,7 @@ class AddTenantToIterate(Generic[_Untenanted]):
 
 class AddTenantToReplace(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
@@ -334,7 +334,7 @@ class AddTenantToReplace(Generic[_Untenanted]):
 
 class AddTenantToUpdate(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,

@@ -36,6 +36,7 @@ from weaviate.backup.backup import Backup
 from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
+from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
 from weaviate.classes._typing import tables
@@ -98,7 +99,7 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject:
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -157,7 +158,7 @@ class AddTenantToBatchImportObjects:
 
 class AddTenantToCreate:
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -256,7 +257,7 @@ class AddTenantToIterate:
 
 class AddTenantToReplace:
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -275,7 +276,7 @@ class AddTenantToReplace:
 
 class AddTenantToUpdate:
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -358,7 +359,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ...
 
-class BatchAddDataObject(Generic[_Result]):
+class batch_add_data_object(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -378,7 +379,7 @@ class BatchAddDataObject(Generic[_Result]):
     ) -> _Result:
         """Add an object to the batch and return its uuid."""
 
-class BatchAddReference(Generic[_Result]):
+class batch_add_reference(Generic[_Result]):
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
@@ -389,7 +390,7 @@ class BatchAddReference(Generic[_Result]):
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
         reference is then listed in `failed_references` until you add it again."""
 
-class BatchImportObjects:
+class batch_import_objects:
     def __call__(
         self, objects: Objects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
@@ -430,7 +431,7 @@ class BatchImportObjects:
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
 
-class AsyncBatchImportObjects:
+class async_batch_import_objects:
     async def __call__(
         self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
@@ -471,7 +472,7 @@ class AsyncBatchImportObjects:
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
 
-class BatchUpdateObjects:
+class batch_update_objects:
     @overload
     def __call__(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -520,7 +521,7 @@ class BatchUpdateObjects:
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class AsyncBatchUpdateObjects:
+class async_batch_update_objects:
     @overload
     async def __call__(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -569,7 +570,7 @@ class AsyncBatchUpdateObjects:
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class BatchDeleteObjects(Generic[_Result]):
+class batch_delete_objects(Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
@@ -598,49 +599,47 @@ class BatchDeleteObjects(Generic[_Result]):
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject | _Writes
+    add_data_object: batch_add_data_object[str] | AddTenantToBatchAddDataObject
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[None] | AddTenantToBatchAddReference
+    add_reference: batch_add_reference[None] | AddTenantToBatchAddReference
     """Add a cross-reference to the batch."""
-    import_objects: BatchImportObjects | AddTenantToBatchImportObjects
+    import_objects: batch_import_objects | AddTenantToBatchImportObjects
     """Import any number of objects with the settings of this batch."""
-    update_objects: BatchUpdateObjects | _Updates
+    update_objects: batch_update_objects
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects | _Deletes
+    delete_objects: batch_delete_objects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | _Writes
+    add_data_object: batch_add_data_object[str]
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[None]
+    add_reference: batch_add_reference[None]
     """Add a cross-reference to the batch."""
-    import_objects: BatchImportObjects
+    import_objects: batch_import_objects
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+    delete_objects: batch_delete_objects[responses.BatchDeleteResponse]
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject | _Writes
+    add_data_object: batch_add_data_object[tables.Awaited[str]] | AddTenantToBatchAddDataObject
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[tables.Awaited[None]] | AddTenantToBatchAddReference
+    add_reference: batch_add_reference[tables.Awaited[None]] | AddTenantToBatchAddReference
     """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects | AddTenantToBatchImportObjects
+    import_objects: async_batch_import_objects | AddTenantToBatchImportObjects
     """Import any number of objects with the settings of this batch."""
-    update_objects: AsyncBatchUpdateObjects | _Updates
+    update_objects: async_batch_update_objects
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: (
-        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects | _Deletes
-    )
+    delete_objects: batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    add_data_object: batch_add_data_object[tables.Awaited[str]]
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[tables.Awaited[None]]
+    add_reference: batch_add_reference[tables.Awaited[None]]
     """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects
+    import_objects: async_batch_import_objects
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
+    delete_objects: batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]]
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
@@ -649,7 +648,7 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
 class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ...
 
-class ReferenceAdd(Generic[_Result]):
+class reference_add(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
@@ -657,7 +656,7 @@ class ReferenceAdd(Generic[_Result]):
     ) -> _Result:
         """Add a reference."""
 
-class ReferenceDelete(Generic[_Result]):
+class reference_delete(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
@@ -665,7 +664,7 @@ class ReferenceDelete(Generic[_Result]):
     ) -> _Result:
         """Delete all references from the property to one target object. It is not an error if there are none."""
 
-class ReferenceUpdate(Generic[_Result]):
+class reference_update(Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
@@ -675,38 +674,38 @@ class ReferenceUpdate(Generic[_Result]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[None] | AddTenantToReferenceAdd
+    add: reference_add[None] | AddTenantToReferenceAdd
     """Add a reference."""
-    delete: ReferenceDelete[None] | AddTenantToReferenceDelete
+    delete: reference_delete[None] | AddTenantToReferenceDelete
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[None] | AddTenantToReferenceUpdate
+    update: reference_update[None] | AddTenantToReferenceUpdate
     """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[None]
+    add: reference_add[None]
     """Add a reference."""
-    delete: ReferenceDelete[None]
+    delete: reference_delete[None]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[None]
+    update: reference_update[None]
     """Replace all references of the property."""
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[tables.Awaited[None]] | AddTenantToReferenceAdd
+    add: reference_add[tables.Awaited[None]] | AddTenantToReferenceAdd
     """Add a reference."""
-    delete: ReferenceDelete[tables.Awaited[None]] | AddTenantToReferenceDelete
+    delete: reference_delete[tables.Awaited[None]] | AddTenantToReferenceDelete
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[tables.Awaited[None]] | AddTenantToReferenceUpdate
+    update: reference_update[tables.Awaited[None]] | AddTenantToReferenceUpdate
     """Replace all references of the property."""
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[tables.Awaited[None]]
+    add: reference_add[tables.Awaited[None]]
     """Add a reference."""
-    delete: ReferenceDelete[tables.Awaited[None]]
+    delete: reference_delete[tables.Awaited[None]]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[tables.Awaited[None]]
+    update: reference_update[tables.Awaited[None]]
     """Replace all references of the property."""
 
-class DataObjectCreate(Generic[_Result]):
+class data_object_create(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -723,7 +722,7 @@ class DataObjectCreate(Generic[_Result]):
     ) -> _Result:
         """Create an object and return its uuid."""
 
-class DataObjectUpdate(Generic[_Result]):
+class data_object_update(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -742,7 +741,7 @@ class DataObjectUpdate(Generic[_Result]):
     ) -> _Result:
         """Change some properties of an object."""
 
-class DataObjectReplace(Generic[_Result]):
+class data_object_replace(Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -762,7 +761,7 @@ class DataObjectReplace(Generic[_Result]):
     ) -> _Result:
         """Replace an object."""
 
-class DataObjectGetById:
+class data_object_get_by_id:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -786,7 +785,7 @@ class DataObjectGetById:
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
-class AsyncDataObjectGetById:
+class async_data_object_get_by_id:
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -804,7 +803,7 @@ class AsyncDataObjectGetById:
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
-class DataObjectGet:
+class data_object_get:
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -836,7 +835,7 @@ class DataObjectGet:
     ) -> NoResult:
         """Return the object with this uuid."""
 
-class AsyncDataObjectGet:
+class async_data_object_get:
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -868,7 +867,7 @@ class AsyncDataObjectGet:
     ) -> NoResult:
         """Return the object with this uuid."""
 
-class DataObjectIterate:
+class data_object_iterate:
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -930,7 +929,7 @@ class DataObjectIterate:
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
-class AsyncDataObjectIterate:
+class async_data_object_iterate:
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -985,7 +984,7 @@ class AsyncDataObjectIterate:
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
-class DataObjectExport:
+class data_object_export:
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1058,7 +1057,7 @@ class DataObjectExport:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class AsyncDataObjectExport:
+class async_data_object_export:
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1123,114 +1122,140 @@ class AsyncDataObjectExport:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class DataObjectDelete(Generic[_Result]):
+class data_object_delete(Generic[_Result]):
+    @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
+        tenant: str | None = None,
     ) -> _Result:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
-
-class DataObjectExists(Generic[_Result]):
+    @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> _Result:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: str,
+        tenant: str | None = None,
+    ) -> _Result:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+
+class data_object_exists(Generic[_Result]):
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
+        tenant: str | None = None,
     ) -> _Result:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | str | None = None,
+        tenant: str | None = None,
+    ) -> _Result:
+        """Return True if the object exists on the server."""
+    @overload
+    def __call__(
+        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: str,
+        tenant: str | None = None,
+    ) -> _Result:
+        """Return True if the object exists on the server."""
 
 class CheckedDataObject(
     DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | AddTenantToCreate | _Writes
+    create: data_object_create[str] | AddTenantToCreate
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | AddTenantToUpdate | _Writes
+    update: data_object_update[None] | AddTenantToUpdate
     """Change some properties of an object."""
-    replace: DataObjectReplace[None] | AddTenantToReplace | _Writes
+    replace: data_object_replace[None] | AddTenantToReplace
     """Replace an object."""
-    get_by_id: DataObjectGetById | AddTenantToGetById | _Objects
+    get_by_id: data_object_get_by_id | AddTenantToGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | AddTenantToGet | _Objects
+    get: data_object_get | AddTenantToGet | _Objects
     """Return the object with this uuid."""
-    iterate: DataObjectIterate | AddTenantToIterate | _Iterations
+    iterate: data_object_iterate | AddTenantToIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport | AddTenantToExport | _Exports
+    export: data_object_export | AddTenantToExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[None] | AddTenantToDelete
+    delete: data_object_delete[None] | AddTenantToDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[bool] | AddTenantToExists
+    exists: data_object_exists[bool] | AddTenantToExists
     """Return True if the object exists on the server."""
 
 class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | _Writes
+    create: data_object_create[str]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | _Writes
+    update: data_object_update[None]
     """Change some properties of an object."""
-    replace: DataObjectReplace[None] | _Writes
+    replace: data_object_replace[None]
     """Replace an object."""
-    get_by_id: DataObjectGetById | _Objects
+    get_by_id: data_object_get_by_id | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet | _Objects
+    get: data_object_get | _Objects
     """Return the object with this uuid."""
-    iterate: DataObjectIterate | _Iterations
+    iterate: data_object_iterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport | _Exports
+    export: data_object_export | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[None]
+    delete: data_object_delete[None]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[bool]
+    exists: data_object_exists[bool]
     """Return True if the object exists on the server."""
 
 class AsyncCheckedDataObject(
     AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate | _Writes
+    create: data_object_create[tables.Awaited[str]] | AddTenantToCreate
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate | _Writes
+    update: data_object_update[tables.Awaited[None]] | AddTenantToUpdate
     """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace | _Writes
+    replace: data_object_replace[tables.Awaited[None]] | AddTenantToReplace
     """Replace an object."""
-    get_by_id: AsyncDataObjectGetById | AddTenantToGetById | _Objects
+    get_by_id: async_data_object_get_by_id | AddTenantToGetById | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet | AddTenantToGet | _Objects
+    get: async_data_object_get | AddTenantToGet | _Objects
     """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate | AddTenantToIterate | _Iterations
+    iterate: async_data_object_iterate | AddTenantToIterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport | AddTenantToExport | _Exports
+    export: async_data_object_export | AddTenantToExport | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[tables.Awaited[None]] | AddTenantToDelete
+    delete: data_object_delete[tables.Awaited[None]] | AddTenantToDelete
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[tables.Awaited[bool]] | AddTenantToExists
+    exists: data_object_exists[tables.Awaited[bool]] | AddTenantToExists
     """Return True if the object exists on the server."""
 
 class AsyncReadyDataObject(
     AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | _Writes
+    create: data_object_create[tables.Awaited[str]]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
+    update: data_object_update[tables.Awaited[None]]
     """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
+    replace: data_object_replace[tables.Awaited[None]]
     """Replace an object."""
-    get_by_id: AsyncDataObjectGetById | _Objects
+    get_by_id: async_data_object_get_by_id | _Objects
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet | _Objects
+    get: async_data_object_get | _Objects
     """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate | _Iterations
+    iterate: async_data_object_iterate | _Iterations
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport | _Exports
+    export: async_data_object_export | _Exports
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[tables.Awaited[None]]
+    delete: data_object_delete[tables.Awaited[None]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[tables.Awaited[bool]]
+    exists: data_object_exists[tables.Awaited[bool]]
     """Return True if the object exists on the server."""
 
-class QueryGet(Generic[_State]):
+class query_get(Generic[_State]):
     @overload
     def __call__(
         self,
@@ -1287,7 +1312,7 @@ class QueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class AsyncQueryGet(Generic[_State]):
+class async_query_get(Generic[_State]):
     @overload
     def __call__(
         self,
@@ -1339,7 +1364,7 @@ class AsyncQueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class QueryAggregate(Generic[_State]):
+class query_aggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -1357,7 +1382,7 @@ class QueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class AsyncQueryAggregate(Generic[_State]):
+class async_query_aggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -1376,15 +1401,15 @@ class AsyncQueryAggregate(Generic[_State]):
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | _Gets
+    get: query_get[_State] | _Gets
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: QueryAggregate[_State] | _Aggregates
+    aggregate: query_aggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | _Gets
+    get: async_query_get[_State] | _Gets
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: AsyncQueryAggregate[_State] | _Aggregates
+    aggregate: async_query_aggregate[_State] | _Aggregates
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):

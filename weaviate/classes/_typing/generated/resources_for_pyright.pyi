@@ -114,7 +114,7 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -199,7 +199,7 @@ class AddTenantToBatchImportObjects(Generic[_Untenanted]):
 
 class AddTenantToCreate(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -340,7 +340,7 @@ class AddTenantToIterate(Generic[_Untenanted]):
 
 class AddTenantToReplace(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
@@ -365,7 +365,7 @@ class AddTenantToReplace(Generic[_Untenanted]):
 
 class AddTenantToUpdate(Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, *args: Any, **kwargs: Any) -> Never:
+    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
         """A multi-tenant class needs a tenant."""
     @overload
     def __call__(
