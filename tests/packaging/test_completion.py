@@ -20,7 +20,7 @@ SERVERS = {
     "ty": ["ty", "server"],
     "pyrefly": ["pyrefly", "lsp"],
 }
-ROW_OF_A_TABLE = r"\*\*options: Any\)|, \.\.\.[,)]|_ClassAndProperties|-> NoResult"
+ROW_OF_A_TABLE = r"\*\*options: Any|[ (]\.\.\.[,)]|_ClassAndProperties|-> NoResult"
 """A signature from the user's stub. Editors list these after those of the method."""
 PROGRAM = """\
 import weaviate
