@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from tests.search.aggregate_calls import Count
 from tests.search.calls import PlainDryRun, uuids_of
 from tests.search.plain_answers import conditions, filter_for
+from tests.search.search_calls import SearchWalk
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -100,11 +101,12 @@ def _is_explained_by_search(stage: Stage, call: Call, ours: Answer, disputed: fr
     search = call.plain_search(contents)
     if search is None or ours.error:
         return False
+    has_rule = contents.rows != stage.contents().rows
     for misjudged in _misjudged(stage, call, ours, disputed):
         matches = replace(contents, misjudged=misjudged).matches(call.where)
-        is_filtered = call.where or contents.rows != stage.contents().rows
-        listed = (is_filtered or None) and filter_for(matches.values())
-        found = stage.answer(replace(search, sent_where=listed), stage.other)
+        listed = filter_for(matches.values()) if call.where or has_rule else None
+        names_living = has_rule and isinstance(call, SearchWalk)
+        found = stage.answer(replace(search, sent_where=listed, names_living=names_living), stage.other)
         # A hybrid aggregate may ignore its filter, and so count expired objects too.
         known = stage.contents() if isinstance(call, Count) else contents
         problem = found.error or call.problem_given(ours.result, found.result, known)

@@ -32,6 +32,8 @@ class Call:
     """The function of `program_parts.py` that sends a query. With "typed", the call uses a generated class."""
     sent_where: Row | None = None
     """A filter that a query sends in place of `where`. The result is still checked against `where`."""
+    names_living: bool = False
+    """True if `sent_where` lists only living objects. A walk then has the page size of the typed call."""
     writes: ClassVar[bool] = False
 
     def code(self, contents: Contents) -> str:
@@ -42,7 +44,7 @@ class Call:
 
     def seen(self, contents: Contents) -> Contents:
         """Return the class by which the call is judged. For a typed call, expired objects don't exist."""
-        return contents.living if self.way == "typed" else contents
+        return contents.living if self.way == "typed" or self.names_living else contents
 
     def matches(self, contents: Contents) -> dict[str, Row]:
         """Return the rows that the call is about, by uuid."""

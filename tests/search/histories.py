@@ -247,6 +247,8 @@ class History:
             self.steps.append(_RESTART_STEP)
 
     def _make_read_only(self) -> None:
+        if hiding_date(self.definition) in TIMESTAMPS:  # the duration can't be changed meanwhile
+            return
         self.steps.append(Step("set_shard(other, NAME, TENANT, 'READONLY')"))
         reads = [self._calls().read() for _ in range(2)]
         self.steps += [call for call in reads if not call.writes]  # a dry run does not list that shard's objects
