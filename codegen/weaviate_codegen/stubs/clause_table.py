@@ -118,11 +118,12 @@ def _near(kind: str, value: str) -> list[Form]:
 
 
 def _where() -> list[Form]:
-    query = _reads("TakesWhere[_Dict, _Unfit]")
+    # mypy reads `self` for every form at each call, and the filters of a class are a large union.
+    query, with_dict = _reads("TakesUnfit[_Unfit]"), _reads("TakesWhere[_Dict]")
     return [
         _written(query, content="Typed"),
-        _written(query, content="_Dict | None"),
-        _for_mypy(query, content="_Dict | Either | Or"),
+        _written(with_dict, content="_Dict | None"),
+        _for_mypy(with_dict, content="_Dict | Either | Or"),
         _for_mypy(query, content="BuiltDict[Computed] | None"),
         _for_mypy(query, content="dicts.FilterWithOperator[Computed, _String]"),
         _for_mypy(_LENIENT, content="dicts.OperandsWithOperator[Computed, _String]"),

@@ -19,6 +19,7 @@ _Self_co = TypeVar("_Self_co", covariant=True)
 _Row_contra = TypeVar("_Row_contra", contravariant=True)
 _Tag_contra = TypeVar("_Tag_contra", contravariant=True)
 _Where = TypeVar("_Where")
+_Where_co = TypeVar("_Where_co", covariant=True)
 _Unfit = TypeVar("_Unfit")
 _Property = TypeVar("_Property")
 _Sort = TypeVar("_Sort")
@@ -148,9 +149,12 @@ class LenientClass(Protocol):
 class LenientProperty(Lenient, Protocol[_T]):
     property: _T
 
-class TakesWhere(Protocol[_T, _U]):
-    where: _T
-    unfit: _U
+class TakesWhere(Protocol[_Where_co]):
+    @property
+    def where(self) -> _Where_co: ...
+
+class TakesUnfit(Protocol[_T]):
+    unfit: _T
 
 class TakesProperty(Protocol[_T]):
     property: _T

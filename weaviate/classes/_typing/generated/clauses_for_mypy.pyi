@@ -84,24 +84,20 @@ class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
     @overload
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: Condition[A]) -> _Self: ...
+    @overload
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self: ...
+    @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | Either | Or,
     ) -> _Self: ...
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: BuiltDict[Computed] | None,
     ) -> _Self: ...
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self: ...
-    @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object],
         content: dicts.FilterWithOperator[Computed, _String],
     ) -> _Self: ...
     @overload
@@ -109,30 +105,26 @@ class _TypedSearches(Generic[A, VectorName]):
         self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
     ) -> _Self: ...
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self: ...
     @overload
     def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
     @overload
     def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked: ...
     @overload
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: Condition[A]) -> _Self: ...
+    @overload
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self: ...
+    @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A],
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | Either | Or,
     ) -> _Self: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: BuiltDict[Computed] | None,
     ) -> _Self: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
-    ) -> _Self: ...
-    @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object],
         content: dicts.FilterWithOperator[Computed, _String],
     ) -> _Self: ...
     @overload
@@ -140,7 +132,7 @@ class _TypedSearches(Generic[A, VectorName]):
         self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
     ) -> _Self: ...
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self: ...
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self: ...
     @overload
     def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self: ...
     @overload
@@ -264,19 +256,19 @@ class _TypedSearches(Generic[A, VectorName]):
 class _Searches(Generic[_Same]):
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None,
     ) -> _Self | _Same: ...
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | Either | Or,
     ) -> _Self | _Same: ...
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: BuiltDict[Computed] | None,
     ) -> _Self | _Same: ...
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object],
         content: dicts.FilterWithOperator[Computed, _String],
     ) -> _Self | _Same: ...
     @overload
@@ -284,26 +276,24 @@ class _Searches(Generic[_Same]):
         self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
     ) -> _Self | _Same: ...
     @overload
-    def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self | _Same: ...
     @overload
     def with_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None,
     ) -> _Self | _Same: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | Either | Or,
+        self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | Either | Or,
     ) -> _Self | _Same: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: BuiltDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: BuiltDict[Computed] | None,
     ) -> _Self | _Same: ...
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object],
         content: dicts.FilterWithOperator[Computed, _String],
     ) -> _Self | _Same: ...
     @overload
@@ -311,9 +301,7 @@ class _Searches(Generic[_Same]):
         self: checks.Query[_Self, checks.LenientClass, object], content: dicts.OperandsWithOperator[Computed, _String],
     ) -> _Self | _Same: ...
     @overload
-    def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit,
-    ) -> _Self | _Same: ...
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self | _Same: ...
     @overload
     def and_where(self: checks.Query[_Self, checks.LenientClass, object], content: Unpacked) -> _Self | _Same: ...
     @overload

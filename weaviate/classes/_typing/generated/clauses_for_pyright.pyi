@@ -89,20 +89,19 @@ class _TypedSearches(Generic[A, VectorName]):
     def with_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: Condition[A]) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
@@ -111,26 +110,25 @@ class _TypedSearches(Generic[A, VectorName]):
     ) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
     @overload
     def and_where(self: _Unchecked, content: Condition[A] | Where | AnyDict | None) -> _Unchecked:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: Condition[A]) -> _Self:
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: Condition[A]) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
@@ -139,7 +137,7 @@ class _TypedSearches(Generic[A, VectorName]):
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def with_near_vector(
@@ -273,7 +271,7 @@ class _TypedSearches(Generic[A, VectorName]):
 
 class _Searches:
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self:
         """Return only objects that match a filter.
 
         `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
@@ -281,13 +279,12 @@ class _Searches:
         To add to the filter instead, use `and_where`. If `content` is None, the query stays unchanged."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
     def with_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
@@ -296,20 +293,19 @@ class _Searches:
     ) -> _Self:
         """Return only objects that match a filter."""
     @overload
-    def with_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+    def with_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self:
         """Return only objects that match a filter."""
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Dict | None) -> _Self:
+    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict], object], content: _Dict | None) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: ComputedDict[Computed] | None,
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: ComputedDict[Computed] | None,
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def and_where(
-        self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object],
-        content: FilterWithComputedOperator[Computed],
+        self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: FilterWithComputedOperator[Computed],
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
@@ -318,7 +314,7 @@ class _Searches:
     ) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
-    def and_where(self: checks.Query[_Self, checks.TakesWhere[_Dict, _Unfit], object], content: _Unfit) -> _Self:
+    def and_where(self: checks.Query[_Self, checks.TakesUnfit[_Unfit], object], content: _Unfit) -> _Self:
         """Add a filter that objects must match in addition to any earlier filters."""
     @overload
     def with_near_vector(
