@@ -149,6 +149,9 @@ class RowImport:
         There is one exception. If a stream is imported into a new class, the first call leaves the rows buffered, so
         that types are inferred from more rows. `is_last` says that no more rows will come, so the rows are always
         processed.
+
+        So a generator's types come from the rows that arrive before `_is_due` is true. They come from at most
+        `PART_ROWS` rows if the class exists, or if `uuid` or `vector` is a function.
         """
         if self._unplanned:
             first = self._unplanned[0]

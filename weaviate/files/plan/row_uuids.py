@@ -95,6 +95,9 @@ class RowUuids:
         """Return the uuid of a row whose key is an empty or blank string, and add `position` to `unnumbered`.
 
         Returns None for other rows. An empty cell of a CSV or Excel file is a missing value, and not a string.
+
+        The uuid is the same in every run: that of the key "", numbered like a repeated `id`. In a column of uuids, it
+        is derived from the row's properties.
         """
         plan = self._plan
         column = plan.names.uuid
