@@ -35,6 +35,9 @@ class AssignedFields:
     """The assignments of a project to fields with the given names.
 
     `unrelated` has the dicts and calls that write to typed classes. Their keys and keywords set no field of a model.
+
+    Unclear code counts as setting the field. An object of an unknown class may be the model, and a computed name may be
+    any dict key or keyword argument of the project.
     """
 
     def __init__(
