@@ -3,6 +3,15 @@
 Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works. Each client is a process of its
 own, and works of all clients alternate. `python -m benchmarks.bench_server "loopback.*10 rows"` runs only the works
 where a regular expression matches the title of the table followed by the name.
+
+Where the client's time goes, for whoever wants to reduce it:
+
+* In a search for 10 rows, nearly half of the Python instructions decode the rows, which version 4 leaves to protobuf's
+  C code. HTTP and the pool take an eighth, building the query a tenth, and the checks for server bugs a twentieth.
+* A count is one write and one read on the socket, and spends most of its time in the server. Forwarding a message from
+  the HTTP port to the gRPC service adds about a tenth to the server's CPU time.
+* An import spends a third of its CPU time on converting lists of floats to bytes. Copying the rows of a generator,
+  which may reuse a list, takes another sixth.
 """
 
 from __future__ import annotations
