@@ -115,7 +115,10 @@ def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, tmp
     for mode, folder in ("plain", release), ("strict", release / "pages" / "strict"):
         shutil.copy(folder / "library.pyi", tmp_path / f"{mode}_library.pyi")
         shutil.copy(folder / "library.py", tmp_path / f"{mode}_library.py")
-        tmp_path.joinpath(f"{mode}.py").write_text(program.replace("from library ", f"from {mode}_library "))
+        text = program.replace("from library ", f"from {mode}_library ")
+        tmp_path.joinpath(f"{mode}.py").write_text(
+            text.replace("published_at", "published") if mode == "plain" else text
+        )
     files, lines = ("plain.py", "strict.py"), list(enumerate(program.splitlines(), 1))
     mistakes = {(file, number) for file in files for number, line in lines if line.endswith("# mistake")}
     of_results = {(file, number) for file in files for number, line in lines if "hit.titel" in line}

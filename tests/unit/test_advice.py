@@ -130,7 +130,7 @@ def source():
             found.path = path.relative_to(ROOT)
             found.visit(ast.parse(path.read_bytes()))
     found.members["Client"] = set(inspect.signature(weaviate.Client).parameters)
-    found.members["with_hybrid"] |= found.members["HybridOptions"]  # it takes them as `**options`
+    found.members["with_hybrid"] |= found.members["_HybridOptions"]  # it takes them as `**options`
     return found
 
 

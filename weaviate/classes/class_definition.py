@@ -6,12 +6,10 @@ import json
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import section
-from weaviate._core.time_to_live import TimeToLive
 from weaviate.classes.record import properties_of
-from weaviate.classes.relations import Nesting, Reference
+from weaviate.classes.relations import Nesting
 
 if TYPE_CHECKING:
-    from weaviate.classes.property import TypedProperty
     from weaviate.classes.record import Model, Record
     from weaviate.types import JsonObject
 
@@ -32,31 +30,11 @@ def definition_of(model: type[Model]) -> JsonObject:
     }
 
 
-def expiring_definition(model: type[Model]) -> JsonObject | None:
-    """Return the definition of a typed class if it hides expired objects, and otherwise None.
-
-    It lacks nested properties, because the module may not have defined their classes yet.
-    """
-    settings: JsonObject = json.loads(model.__settings__)
-    if TimeToLive.hiding(settings) is None:
-        return None
-    own = section(settings, "properties")
-    properties = [
-        {"name": name, "dataType": _data_types(item), **section(own, name)}
-        for name, item in properties_of(model).items()
-    ]
-    return {**settings, "class": model.__collection__, "properties": properties}
-
-
-def _data_types(item: TypedProperty) -> list[str]:
-    return list(item.targets) if isinstance(item, Reference) else [item.data_type]
-
-
 def _properties(kind: type[Record], settings: JsonObject) -> list[JsonObject]:
     result: list[JsonObject] = []
     for name, item in properties_of(kind).items():
         own = section(settings, name)
-        result.append({"name": name, "dataType": _data_types(item), **own})
+        result.append({"name": name, "dataType": item.data_types(), **own})
         if isinstance(item, Nesting):
             inner = cast("Nesting[Any, Any]", item).kind
             result[-1]["nestedProperties"] = _properties(inner, section(own, "nestedProperties"))

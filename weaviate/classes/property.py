@@ -46,6 +46,10 @@ class TypedProperty:
         self.attribute = name
         self.owner = owner.__name__.removeprefix("_").removesuffix("Properties")
 
+    def data_types(self) -> list[str]:
+        """Return the `dataType` of the property's definition."""
+        return [self.data_type]
+
     if not TYPE_CHECKING:  # each kind of property declares its own types
 
         def __class_getitem__(cls, parameters: Any) -> Any:

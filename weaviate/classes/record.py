@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import difflib
+import json
 import uuid as uuid_lib
 from typing import (
     TYPE_CHECKING,
@@ -22,7 +23,7 @@ from typing import (
 )
 
 from weaviate._core.arguments import get_valid_uuid, property_name_of, with_lists
-from weaviate._core.definitions import omit
+from weaviate._core.definitions import omit, section
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.required import is_or_has_required, read_error, removal_error
 from weaviate.classes.web_json import core_schema, json_schema, to_json
@@ -366,9 +367,7 @@ class Model(Record, TypedClass):
         if "__collection__" in vars(cls):
             _MODELS[cls.__module__, cls.__collection__] = cls
             if "filterexpiredobjects" in cls.__settings__.lower():  # other classes don't parse their settings at import
-                from weaviate.classes.class_definition import expiring_definition
-
-                cls.__expiring__ = expiring_definition(cls)
+                cls.__expiring__ = _expiring_definition(cls)
 
     @classmethod
     def ref(cls, uuid: UUID) -> Ref[Self]:
@@ -570,3 +569,21 @@ def _shown(value: Any) -> str:
     if is_list(value):
         return f"[{', '.join([*map(_shown, value[:10]), *(['...'] if len(value) > 10 else [])])}]"
     return repr(value)
+
+
+def _expiring_definition(model: type[Model]) -> JsonObject | None:
+    """Return the definition of a typed class if it hides expired objects, and otherwise None.
+
+    It lacks nested properties, because the module may not have defined their classes yet.
+    """
+    from weaviate._core.time_to_live import TimeToLive
+
+    settings: JsonObject = json.loads(model.__settings__)
+    if TimeToLive.hiding(settings) is None:
+        return None
+    own = section(settings, "properties")
+    properties = [
+        {"name": name, "dataType": item.data_types(), **section(own, name)}
+        for name, item in properties_of(model).items()
+    ]
+    return {**settings, "class": model.__collection__, "properties": properties}

@@ -118,6 +118,9 @@ class Reference(MutableProperty, Generic[L_co]):
         super().__set_name__(owner, name)
         self._module = owner.__module__
 
+    def data_types(self) -> list[str]:
+        return list(self.targets)
+
     if TYPE_CHECKING:
 
         @overload
