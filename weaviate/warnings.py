@@ -96,6 +96,7 @@ class Warnings:
         "To leave them out, pass the typed class from `weaviate-codegen classes` in place of its name. If you do, "
         "generate the module again.",
     )
+    expiry_unknown = _Warning(UserWarning, "{}: reads of objects can't leave out the expired ones. {}.")
     page_of_expired_objects = _Warning(
         UserWarning,
         "This page may be short: the server lists {:,} objects at most, and too many of them have expired. Use "

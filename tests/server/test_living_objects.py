@@ -3,6 +3,7 @@
 import logging
 import time
 
+import httpx2
 import pytest
 
 import weaviate
@@ -210,7 +211,7 @@ def test_pages_are_full_up_to_the_servers_maximum(server):
             assert client.data_object.get(class_name=memory, limit=3) == []
 
 
-def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_no_expired_rows(server, caplog):
+def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_the_servers_answers(server, caplog):
     url = server(NEWEST, SETTINGS).url
     admin = weaviate.Client(url, weaviate.AuthApiKey("root-key"))
     memory = create(admin)
@@ -225,5 +226,35 @@ def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_no_expired_rows
     caplog.set_level(logging.DEBUG, "weaviate")
 
     assert numbers(nearest.do()) == [13, 14, 16]
-    assert numbers(reader.data_object.iterate(memory)) == LIVING
+    with pytest.warns(UserWarning, match="can't leave out the expired ones. Give your role the permission"):
+        assert reader.data_object.get_by_id(uuid_of(0), class_name=memory).n == 0
     assert " 403 " not in caplog.text
+    assert numbers(reader.data_object.iterate(memory)) == list(range(60))
+
+
+class WithoutClasses(httpx2.HTTPTransport):
+    def handle_request(self, request):
+        is_lookup = request.url.path.startswith("/v1/schema/")
+        return httpx2.Response(400, text="no route") if is_lookup else super().handle_request(request)
+
+
+def test_the_duration_of_an_older_module_hides_nothing_if_the_class_can_not_be_read(real):
+    memory = create(real)
+    store(real, memory, range(3), {0})
+    real.schema.update_config(memory.__collection__, {"objectTtlConfig": {"defaultTtl": 2 * DAY}})
+
+    with weaviate.Client(real._connection.url, transport=WithoutClasses()) as client:
+        with pytest.warns(UserWarning, match="reads of objects can't leave out .* no route"):
+            assert numbers(client.data_object.iterate(memory)) == [0, 1, 2]
+        with pytest.warns(UserWarning, match="queries can't leave out .* no route"):
+            assert count(client.query.aggregate(memory)) == 3
+        assert numbers(client.data_object.get(class_name=memory)) == [0, 1, 2]
+        assert numbers(select(client, memory).do()) == [0, 1, 2]
+
+
+def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):
+    memory = create(real)
+    store(real, memory, range(3), {0})
+
+    with weaviate.Client(real._connection.url, startup_period=None) as client:
+        assert count(client.query.aggregate(memory)) == 2

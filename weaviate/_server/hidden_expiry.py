@@ -38,8 +38,8 @@ class Expiry(NamedTuple):
     definition: JsonObject
     start: str
     latest: int
-    may_filter: bool = True
-    """False if the credentials may not read the class definition. Servers then refuse every filter."""
+    unconfirmed: str | None = None
+    """The advice if the server's definition can't be read. The duration may then be stale, so it must hide nothing."""
 
     @classmethod
     def of(cls, definition: JsonObject, connection: BaseConnection) -> Expiry | None:
@@ -63,8 +63,8 @@ class Expiry(NamedTuple):
     @property
     def obstacle(self) -> str | None:
         """The advice for a class in which no filter can find the expired objects, or None if a filter can."""
-        if not self.may_filter:
-            return "Give your role the permission read_collections"
+        if self.unconfirmed:
+            return self.unconfirmed
         if self.start in TIMESTAMPS:
             is_off = section(self.definition, "invertedIndexConfig").get("indexTimestamps") is False
             return "Set indexTimestamps" if is_off else None
@@ -106,25 +106,31 @@ def current_expiry(
 ) -> Flow[Expiry | None]:
     """Return what has expired in a class now. `declared` is the definition of its typed class, or {}.
 
-    The server's definition counts if it can be read, because a module with an older and shorter duration would hide
-    living objects. The result of that lookup is cached for a minute, also if it has failed.
+    Only the server's definition may hide objects, because a module with an older and shorter duration would hide
+    living ones. The result of that lookup is cached for a minute, also if it has failed.
     """
     apis = connection.apis
-    if apis.may_be_mock and not apis.is_local_mode:  # a mock may not expect a lookup before a query that works
-        return Expiry.of(declared, connection)
+    if apis.release and not apis.has_seen_server:  # a mock has answered, and may not expect a lookup
+        return None
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)
     known = catalog.recall(key)
-    stored, may_filter = known.value or (None, True)
+    stored, advice = known.value or (None, None)
     if fresh or not known.is_current or apis.local_time is not None:  # a response of local mode sets the clock
         stamp = apis.stamp()
         try:
-            stored, may_filter = (yield from catalog.learn(name, find_class(name, from_leader=False))), True
+            stored, advice = (yield from catalog.learn(name, find_class(name, from_leader=False))), None
         except WeaviateBaseError as error:
-            may_filter = not (isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403)
-        catalog.keep(key, (stored, may_filter), stamp)
-    expiry = Expiry.of(stored or declared, connection)
-    return None if expiry is None else expiry._replace(may_filter=may_filter)
+            stored, advice = None, _advice_for(error)
+        catalog.keep(key, (stored, advice), stamp)
+    expiry = Expiry.of(declared if advice else stored or {}, connection)
+    return None if expiry is None else expiry._replace(unconfirmed=advice)
+
+
+def _advice_for(error: WeaviateBaseError) -> str:
+    if isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403:
+        return "Give your role the permission read_collections"
+    return f"The client tries again in a minute to read the class definition, which failed: {str(error).rstrip('.')}"
 
 
 def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow[Expiry | None]:
@@ -137,10 +143,17 @@ def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow
         return None
     name = class_name_of(class_name)
     expiry = yield from current_expiry(connection, name, declared or {})
-    if declared is not None:
-        return expiry
-    if expiry is not None and connection.repairs:
+    if expiry is None or not connection.repairs:
+        return None
+    if declared is None:
         Warnings.expired_objects_read(name)
+        return None
+    if expiry.unconfirmed is None:
+        return expiry
+    warned = Catalog.of(connection).warned
+    if (name, "unknown expiry") not in warned:
+        Warnings.expiry_unknown(name, expiry.unconfirmed)
+        warned.add((name, "unknown expiry"))
     return None
 
 
