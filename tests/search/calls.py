@@ -377,9 +377,9 @@ class Write(Job):
         return set(contents.matches(self.where))
 
     def _with_expired(self, contents: Contents) -> set[str]:
-        """Return what a delete may reach. No search of an area finds its expired objects, and they count as deleted."""
-        has_area = "WithinGeoRange" in repr(self.where)
-        return set(contents.matches(self.where)) | (contents.expired if has_area else set())
+        """Return what a delete may reach. No lookup sees what has expired by a timestamp, which counts as deleted."""
+        is_unseen = hiding_date(contents.definition) in TIMESTAMPS
+        return set(contents.matches(self.where)) | (contents.expired if is_unseen else set())
 
     def reached(self, result: Any, before: Contents, after: Contents) -> set[str]:
         """Return the uuids of the objects that the call has touched."""
