@@ -128,3 +128,14 @@ def test_a_class_without_expiry_takes_one_request_for_each_query(client, caplog)
     client.query.get(memory.__collection__, ["n"]).with_near_vector([1, 0]).with_limit(2).do()
 
     assert sum("attempt" in each.getMessage() for each in caplog.records) == 2
+
+
+@pytest.mark.parametrize(("start", "warnings"), [("_creationTimeUnix", 0), ("_lastUpdateTimeUnix", 1)])
+def test_a_reference_from_a_batch_warns_if_a_server_would_delete_its_object_early(client, recwarn, start, warnings):
+    memory = create(client, start, DAY)
+    store(client, memory, range(2))
+
+    with client.batch as batch:
+        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(1), memory)
+
+    assert ["too early" in str(each.message) for each in recwarn] == [True] * warnings

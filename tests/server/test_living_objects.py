@@ -2,6 +2,7 @@
 
 import logging
 import time
+from datetime import UTC, datetime
 
 import httpx2
 import pytest
@@ -258,3 +259,37 @@ def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):
 
     with weaviate.Client(real._connection.url, startup_period=None) as client:
         assert count(client.query.aggregate(memory)) == 2
+
+
+def test_a_reference_from_a_batch_keeps_the_old_time_in_the_index_and_warns_once(real):
+    memory = create(real, "_lastUpdateTimeUnix", DAY)
+    name = memory.__collection__
+    store(real, memory, range(2))
+    stored = datetime.now(UTC)
+    time.sleep(0.01)
+
+    real.data_object.reference.add(uuid_of(0), "answers", uuid_of(1), name, name)
+    with real.batch as batch:
+        with pytest.warns(UserWarning, match=f"can delete objects of {name} too early"):
+            batch.add_reference(uuid_of(1), memory, "answers", uuid_of(0), memory)
+        batch.add_reference(uuid_of(1), memory, "answers", uuid_of(1), memory)
+    real.data_object.update({"text": "tide"}, name, uuid_of(1))
+
+    # The server finds the objects to delete with such a filter.
+    old = {"path": ["_lastUpdateTimeUnix"], "operator": "LessThanEqual", "valueDate": stored.isoformat()}
+    assert real.query.get(name, ["n"]).with_where(old).do()["data"]["Get"][name] == [{"n": 1}]
+
+
+def test_a_reference_from_a_batch_warns_by_name_if_the_class_is_cached_and_also_without_hiding(real):
+    expiry = {"enabled": True, "deleteOn": "_lastUpdateTimeUnix", "defaultTtl": DAY}
+    memory = create(real, objectTtlConfig=expiry)
+    name = memory.__collection__
+    store(real, memory, range(2))
+
+    with weaviate.Client(real._connection.url) as client, client.batch as batch:
+        batch.add_reference(uuid_of(0), name, "answers", uuid_of(1), name)
+        client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.5).do()
+        with pytest.warns(UserWarning, match="too early"):
+            batch.add_reference(uuid_of(1), name, "answers", uuid_of(0), name)
+    with real.batch as batch, pytest.warns(UserWarning, match="too early"):
+        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)

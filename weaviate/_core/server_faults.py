@@ -182,6 +182,16 @@ LONG_TIME_TO_LIVE = Fault(
 )
 """https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/object_ttl/object_ttl.go#L332"""
 
+EARLY_EXPIRY = Fault(
+    "can delete objects of {} too early: a cross-reference from a batch does not renew their time to live, although it "
+    "changes their update time. Add it with data_object.reference.add.",
+    first=((1, 35, 0),),
+)
+"""The index of update times keeps the old time, and the server finds the objects to delete by that index.
+
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_references.go
+"""
+
 TRIGRAM_PATTERN = Fault(
     "fails or finds nothing: it splits the pattern of Like for the trigrams of '{}' into bytes, not into letters."
     " Use Equal for text that is not ASCII."

@@ -6,14 +6,16 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go
 
 from __future__ import annotations
 
+import json
 import time
 from datetime import UTC, datetime, timedelta
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.objects import date_nanoseconds
-from weaviate._core.server_faults import EXPIRED_OBJECTS
+from weaviate._core.server_faults import EARLY_EXPIRY, EXPIRED_OBJECTS
 from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
 from weaviate._server.catalog import Catalog, find_class
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -163,3 +165,28 @@ def living_objects(
     """Return the objects of the REST API that a read of a class may show."""
     expiry = yield from expiry_for(class_name, connection)
     return objects if expiry is None else [item for item in objects if not expiry.covers(item)]
+
+
+def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: object) -> None:
+    """Warn once if a batch adds a cross-reference from a class that expires by its update time. Sends no request.
+
+    The class is known from the catalog, or else from `class_name` if that is a typed class.
+    """
+    catalog = Catalog.of(connection)
+    known = catalog.recall(name)
+    if known.is_current:
+        ttl = TimeToLive.of(known.value)
+    elif isinstance(class_name, type):
+        ttl = _declared_ttl(getattr(class_name, "__settings__", "{}"))
+    else:
+        return
+    if ttl is None or ttl.start != "_lastUpdateTimeUnix" or (EARLY_EXPIRY, name) in catalog.warned:
+        return
+    if EARLY_EXPIRY.is_in(connection.apis.release) and not connection.apis.is_local_mode:  # which warns by itself
+        EARLY_EXPIRY.warn(name)
+        catalog.warned.add((EARLY_EXPIRY, name))
+
+
+@lru_cache(maxsize=1000)
+def _declared_ttl(settings: str) -> TimeToLive | None:
+    return TimeToLive.of(json.loads(settings))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Literal, Self, TypeAlias, Unpack, cast, o
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
 from weaviate._core.uuids import random_uuid
+from weaviate._server.hidden_expiry import warn_of_early_expiry
 from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.failures import report_failures
@@ -264,6 +265,7 @@ class Batch(BatchState[ThreadEngine]):
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
         key = (source, name, reference_name(from_property_name), target, tenant)
         payload = encode_reference(*key, as_message=engine.as_message)
+        warn_of_early_expiry(self._connection, name, from_object_class_name)
         if blocks.have_overlapped:
             self._flush_others(blocks.sending([source, to_uuid], tenant, self._block))
         if engine.queue.refused:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import DepthRefusal, LocalResponse, Refusal, invalid
+from weaviate.local.expiry import UPDATED
 from weaviate.local.json_values import mapping, objects
 from weaviate.local.objects import preparation
 from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
@@ -225,6 +226,8 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
         raise Refusal(f"{collection.name}/{id} does not exist")
     if stored.properties.get(name) == []:
         store.faults.append(server_faults.EMPTY_REFERENCES.about(name))
+    if collection.time_to_live.get("deleteOn") == UPDATED:
+        store.faults.append(server_faults.EARLY_EXPIRY.about(collection.name))
     references = [*stored.properties.get(name, []), target.stored]
     store.set_properties(collection, tenant, stored, {name: references}, reindex=False)
 
