@@ -293,3 +293,34 @@ def test_a_reference_from_a_batch_warns_by_name_if_the_class_is_cached_and_also_
             batch.add_reference(uuid_of(1), name, "answers", uuid_of(0), name)
     with real.batch as batch, pytest.warns(UserWarning, match="too early"):
         batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
+
+
+READS_OF_OBJECTS = {
+    "iterate": (0, lambda objects, memory: numbers(objects.iterate(memory))),
+    "export": (0, lambda objects, memory: [each["properties"]["n"] for each in objects.export(memory).to_dicts()]),
+    "get": (1, lambda objects, memory: numbers(objects.get(class_name=memory))),
+    "get_by_id": (1, lambda objects, memory: numbers(filter(None, [objects.get_by_id(uuid_of(0), class_name=memory)]))),
+}
+
+
+@pytest.mark.parametrize(("seconds", "read"), READS_OF_OBJECTS.values(), ids=READS_OF_OBJECTS)
+def test_reads_of_objects_follow_a_duration_that_another_client_has_lengthened(real, seconds, read):
+    memory = create(real)
+    store(real, memory, [0], {0})
+    assert read(real.data_object, memory) == []
+
+    with weaviate.Client(real._connection.url) as other:
+        other.schema.update_config(memory.__collection__, {"objectTtlConfig": {"defaultTtl": 2 * DAY}})
+    time.sleep(seconds)
+
+    assert read(real.data_object, memory) == [0]
+
+
+def test_many_reads_of_an_expired_object_share_a_lookup_each_second(real, caplog):
+    memory = create(real)
+    store(real, memory, [0], {0})
+    caplog.set_level(logging.DEBUG, "weaviate")
+    start = time.monotonic()
+
+    assert not any(real.data_object.get_by_id(uuid_of(0), class_name=memory) for _ in range(20))
+    assert 1 <= caplog.text.count("/schema/") <= 1 + time.monotonic() - start

@@ -10,6 +10,7 @@ import json
 import time
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
+from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of
@@ -29,6 +30,9 @@ if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+
+_SECONDS_TO_DROP = 1
+"""How old a class definition may be by which the client drops an object. Many reads in a row share one lookup."""
 
 
 class Expiry(NamedTuple):
@@ -104,12 +108,13 @@ class Expiry(NamedTuple):
 
 
 def current_expiry(
-    connection: BaseConnection, name: str, declared: JsonObject, *, fresh: bool = False
+    connection: BaseConnection, name: str, declared: JsonObject, *, fresh: bool = False, max_age: float = inf
 ) -> Flow[Expiry | None]:
     """Return what has expired in a class now. `declared` is the definition of its typed class, or {}.
 
     Only the server's definition may hide objects, because a module with an older and shorter duration would hide
-    living ones. The result of that lookup is cached for a minute, also if it has failed.
+    living ones. The result of that lookup is cached for a minute, also if it has failed. `max_age` is a shorter
+    time in seconds.
     """
     apis = connection.apis
     if apis.release and not apis.has_seen_server:  # a mock has answered, and may not expect a lookup
@@ -117,14 +122,15 @@ def current_expiry(
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)
     known = catalog.recall(key)
-    stored, advice = known.value or (None, None)
+    stored, advice, read_at = known.value or (None, None, 0)
+    fresh = fresh or time.monotonic() - read_at > max_age
     if fresh or not known.is_current or apis.local_time is not None:  # a response of local mode sets the clock
-        stamp = apis.stamp()
+        stamp, read_at = apis.stamp(), time.monotonic()
         try:
             stored, advice = (yield from catalog.learn(name, find_class(name, from_leader=False))), None
         except WeaviateBaseError as error:
             stored, advice = None, _advice_for(error)
-        catalog.keep(key, (stored, advice), stamp)
+        catalog.keep(key, (stored, advice, read_at), stamp)
     expiry = Expiry.of(declared if advice else stored or {}, connection)
     return None if expiry is None else expiry._replace(unconfirmed=advice)
 
@@ -135,16 +141,23 @@ def _advice_for(error: WeaviateBaseError) -> str:
     return f"The client tries again in a minute to read the class definition, which failed: {str(error).rstrip('.')}"
 
 
-def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow[Expiry | None]:
+def expiry_for(
+    class_name: ClassName | None, connection: BaseConnection, objects: list[JsonObject] | None, *, fresh: bool = False
+) -> Flow[Expiry | None]:
     """Return the objects to leave out of a read over the REST API, which hides none by itself. None means all stay.
 
     Only a typed class hides objects. For a class name, local mode warns.
+
+    Another client may have lengthened the duration. So the class is read again before one of `objects` is left out.
+    `objects` is None if the read also depends on objects that it has not seen. `fresh` reads the class in any case.
     """
     declared: JsonObject | None = getattr(class_name, "__expiring__", None) if connection.repairs else None
     if class_name is None or (declared is None and connection.apis.local_time is None):
         return None
     name = class_name_of(class_name)
-    expiry = yield from current_expiry(connection, name, declared or {})
+    expiry = yield from current_expiry(connection, name, declared or {}, fresh=fresh)
+    if expiry and not expiry.unconfirmed and (objects is None or any(map(expiry.covers, objects))):
+        expiry = yield from current_expiry(connection, name, declared or {}, max_age=_SECONDS_TO_DROP)
     if expiry is None or not connection.repairs:
         return None
     if declared is None:
@@ -160,10 +173,10 @@ def expiry_for(class_name: ClassName | None, connection: BaseConnection) -> Flow
 
 
 def living_objects(
-    objects: list[JsonObject], class_name: ClassName | None, connection: BaseConnection
+    objects: list[JsonObject], class_name: ClassName | None, connection: BaseConnection, *, fresh: bool = False
 ) -> Flow[list[JsonObject]]:
     """Return the objects of the REST API that a read of a class may show."""
-    expiry = yield from expiry_for(class_name, connection)
+    expiry = yield from expiry_for(class_name, connection, objects, fresh=fresh)
     return objects if expiry is None else [item for item in objects if not expiry.covers(item)]
 
 

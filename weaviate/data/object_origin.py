@@ -137,7 +137,8 @@ def list_as(
     """Return a page of objects, or None if the class does not exist. For a typed class, return a list of objects."""
     page = yield from _list(class_name, operation, tenant, connection)
     objects: list[JsonObject] = (page or {}).get("objects") or []
-    if objects and (expiry := (yield from expiry_for(class_name, connection))):
+    seen = None if operation.query.get("offset") else objects
+    if objects and (expiry := (yield from expiry_for(class_name, connection, seen))):
         read = partial(_list, class_name, tenant=tenant, connection=connection)
         objects = yield from _living_page(objects, operation, read, expiry)
     listed = yield from page_with_default_vectors(with_tenant(objects, tenant, connection), connection)

@@ -119,6 +119,7 @@ class ObjectReader:
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._has_only_uuids = False
         self._has_page = False
+        self._knows_expiry = False
         self._doubts_columns = False
         self.tenant = tenant
         self._fallback = Fallback()
@@ -301,7 +302,10 @@ class ObjectReader:
     def _living(self, objects: list[JsonObject]) -> Flow[list[JsonObject]]:
         """Leave out the expired objects of a typed class. For a class name, only a filter does that."""
         has_rule = isinstance(self.class_name, type) or (self._where is None and not self._writes)
-        return living_objects(objects, self.class_name if has_rule else None, self._connection)
+        class_name = self.class_name if has_rule else None
+        living = yield from living_objects(objects, class_name, self._connection, fresh=not self._knows_expiry)
+        self._knows_expiry = True
+        return living
 
     def _read_chosen(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page | None]:
         """Return the first page of a uuid range over the message API, with only the properties that the user chose.
