@@ -129,6 +129,17 @@ def test_a_delete_still_reaches_expired_objects_and_their_uuids_are_taken(client
     assert client.batch.delete_objects(memory, memory.n < 15)["results"]["successful"] == 15
 
 
+def test_an_import_skips_the_row_of_an_expired_object(client, memory):
+    rows = [{"id": str(uuid_of(n)), "n": n} for n in (0, 60)]
+
+    assert client.batch.import_objects(rows, memory, if_exists="skip").skipped == 1
+    assert numbers(client.data_object.iterate(memory)) == [*LIVING, 60]
+
+
+def test_a_delete_by_a_text_reaches_expired_objects_without_a_warning(client, memory):
+    assert client.batch.delete_objects(memory, memory.topic == "topic1")["results"]["successful"] == 10
+
+
 def test_without_repairs_a_count_is_that_of_the_server(client, memory):
     assert count(client.with_options(repairs=False).query.aggregate(memory)) == 60
 

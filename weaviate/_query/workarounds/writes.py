@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.arguments import get_valid_uuid, is_uuid
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import expiry_property, properties_by_name, section
 from weaviate._core.uuids import uuid_spellings
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
@@ -287,10 +287,10 @@ class OtherTexts(Workaround):
             exact = ExactFilter(request.where, request.class_name, classes)
         except (QueryTypeError, QueryValueError):  # `exact=True` rejects this filter, so the warning can't advise it
             return (yield from rows_of(request))
-        yield from self._check(request, exact)
+        yield from self._check(request, exact, expiry_property(classes.get(request.class_name, {})))
         return (yield from rows_of(request))
 
-    def _check(self, request: ClassRequest, exact: ExactFilter) -> StageFlow[None]:
+    def _check(self, request: ClassRequest, exact: ExactFilter, date: str | None) -> StageFlow[None]:
         """Read one page of matches, and warn about the first object that matches by its words but not exactly."""
         selecting = _selecting_texts(request.where)
         by_words = [
@@ -300,7 +300,8 @@ class OtherTexts(Workaround):
         ]
         if not by_words:
             return
-        page, _ = yield from self.server.first_rows(" ".join([*exact.selection, UUID]), FEW, where=request.where)
+        selection = " ".join(filter(None, [*exact.selection, date, UUID]))  # the date hides expired objects
+        page, _ = yield from self.server.first_rows(selection, FEW, where=request.where)
         rows = dict(zip(uuids_of(page), page, strict=True))
         matching, follow_up = exact.decide(rows)
         if follow_up is not None:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
+from weaviate._query.conditions import property_of
 from weaviate._query.workarounds.search_groups import is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.expiry import has_expired
@@ -97,7 +98,7 @@ class ObjectSearch:
         With `filterExpiredObjects`, expired objects are removed after pagination, as on the server.
         """
         results, settings = self.all_results(returned), self.collection.time_to_live
-        if not settings.get("filterExpiredObjects"):
+        if not settings.get("filterExpiredObjects") or self.is_uuid_lookup(returned, settings["deleteOn"]):
             return results
         now = self.server.store.now()
         kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
@@ -109,6 +110,17 @@ class ObjectSearch:
         if len(kept) < len(results) and is_search and is_partial and not self.arguments.get("bm25"):
             self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
+
+    def is_uuid_lookup(self, returned: ReturnedNames, start: str) -> bool:
+        """Return True if a query only asks which uuids are taken, and a server would not load the date `start` for it.
+
+        An import skips the row of an expired object, so local mode must find that object too.
+        """
+        properties = self.collection.properties.keys()
+        is_by_uuids = property_of(self.arguments.get("where")) in {"_id", "id"}
+        is_search = self.near is not None or any(map(self.arguments.get, ("bm25", "hybrid")))
+        selected = returned.in_row | returned.in_hits
+        return is_by_uuids and not is_search and start in properties and properties.isdisjoint(selected)
 
     def all_results(self, returned: ReturnedNames) -> Sequence[Row | grouping.RowGroup]:
         """Run the search that the arguments ask for."""
