@@ -7,7 +7,10 @@ Run it as often as you like: an unchanged row is neither written nor embedded. N
 """
 
 import asyncio
+import codecs
+import csv
 import hashlib
+import io
 import json
 import sys
 from pathlib import Path
@@ -23,6 +26,8 @@ from .service import new_client
 
 COLUMNS = ("source", "title", "body", "tags")
 
+csv.field_size_limit(100_000_000)  # by default, Python rejects a text of more than 131,072 characters
+
 
 class Changes(NamedTuple):
     """The number of notes that a sync has added, updated and deleted."""
@@ -32,21 +37,38 @@ class Changes(NamedTuple):
     deleted: int
 
 
+def refuse_extra_cells(path: Path) -> None:
+    """Raise ValueError for a row with more cells than the header. An import accepts it if these cells are empty."""
+    data = path.read_bytes()
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    for separator in ",;\t|":  # only the right one finds the header
+        rows = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
+        header = next((row for row in rows if {cell.strip().lower() for cell in row}.issuperset(COLUMNS)), [])
+        for row in rows:
+            if len(row) > len(header) and any(row):
+                raise ValueError(f"line {rows.line_num} of {path} has more cells than the header. Quote its texts")
+
+
 def read_rows(path: Path) -> list[dict[str, str]]:
     """Return the rows of a file. An import into memory finds its separator and header, as any import does."""
     properties = [{"name": column, "dataType": ["text"], "indexSearchable": False} for column in COLUMNS]
     with weaviate.Client(":memory:") as memory:
         memory.schema.create_class({"class": "Row", "vectorizer": "none", "properties": properties})
-        result = memory.batch.import_objects(
-            path,
-            "Row",
-            columns=["source"],  # ignore columns that neither this nor `rename` lists
-            rename={"title": "title", "body": "body", "tags": "tags"},  # raise ValueError if the header lacks one
-            uuid=lambda _: uuid4(),  # keep rows with the same source apart
-            vector={},
-        )
-        if result.failed:
-            raise ValueError(f"line {result.failed[0].line} of {path} is damaged: {result.failed[0].reason}")
+        memory.batch.configure(raise_on_error=True)
+        try:
+            memory.batch.import_objects(
+                path,
+                "Row",
+                columns=["source"],  # ignore columns that neither this nor `rename` lists
+                rename={"title": "title", "body": "body", "tags": "tags"},  # raise ValueError if the header lacks one
+                uuid=lambda _: uuid4(),  # keep rows with the same source apart
+                vector={},
+                null="",  # \N is a text
+            )
+        except BatchError as error:
+            raise ValueError(f"line {error.failed[0].line} of {path} is damaged: {error.failed[0].reason}") from None
+        refuse_extra_cells(path)
         return [row["properties"] for row in memory.data_object.iterate("Row")]
 
 

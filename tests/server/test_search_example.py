@@ -176,12 +176,31 @@ def test_a_sync_rejects_a_damaged_file(run_sync, client, rows, problem):
     assert len(notes_of(client, "anna")) == 1200
 
 
+@pytest.mark.filterwarnings("error")
 def test_a_sync_rejects_a_row_whose_cells_are_shifted_by_a_comma(tmp_path):
     path = tmp_path / "notes.csv"
     path.write_text("source,title,body,tags\na.pdf,Hello, world,The text,open\n")
 
-    with pytest.raises(ValueError, match="line 2 .* 5 cells in a file with 4 columns"), pytest.warns(UserWarning):
+    with pytest.raises(ValueError, match="line 2 .* 5 cells in a file with 4 columns"):
         sync.read_notes(path)
+
+
+@pytest.mark.parametrize(("separator", "encoding"), [(",", "utf-8"), (";", "utf-8-sig"), ("\t", "utf-16")])
+def test_a_sync_rejects_shifted_cells_also_if_the_last_is_empty(tmp_path, separator, encoding):
+    path = tmp_path / "notes.csv"
+    path.write_text("Source,title,body,tags\na.pdf,Tides,The moon, the sun,\n".replace(",", separator), encoding)
+
+    with pytest.raises(ValueError, match="line 2 .* more cells than the header"):
+        sync.read_notes(path)
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_sync_keeps_texts_that_mean_null_elsewhere(tmp_path):
+    (tmp_path / "notes.csv").write_text("source,title,body,tags\na.pdf,NULL,\\N,\n")
+
+    (note,) = sync.read_notes(tmp_path / "notes.csv").values()
+
+    assert (note.title, note.body, note.tags) == ("NULL", "\\N", [])
 
 
 def test_a_sync_takes_long_texts_and_sources_that_look_like_uuids(run_sync, client):
