@@ -140,6 +140,17 @@ def test_a_delete_by_a_text_reaches_expired_objects_without_a_warning(client, me
     assert client.batch.delete_objects(memory, memory.topic == "topic1")["results"]["successful"] == 10
 
 
+def test_an_exact_delete_and_an_update_by_a_filter_reach_only_living_objects(client, memory):
+    topic = memory.topic == "topic1"
+
+    assert client.batch.update_objects(memory, {"text": "tide"}, where=topic).matches == 5
+    assert client.batch.delete_objects(memory, topic, exact=True)["results"]["successful"] == 5
+    assert client.data_object.exists(uuid_of(10), memory)
+
+    client.batch.delete_objects(memory, memory.until < datetime.now(UTC))
+    assert not client.data_object.exists(uuid_of(10), memory)
+
+
 def test_without_repairs_a_count_is_that_of_the_server(client, memory):
     assert count(client.with_options(repairs=False).query.aggregate(memory)) == 60
 
