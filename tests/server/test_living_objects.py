@@ -346,3 +346,17 @@ def test_many_reads_of_an_expired_object_share_a_lookup_each_second(real, caplog
 
     assert not any(real.data_object.get_by_id(uuid_of(0), class_name=memory) for _ in range(20))
     assert 1 <= caplog.text.count("/schema/") <= 1 + time.monotonic() - start
+
+
+def test_a_high_limit_takes_no_request_that_the_server_rejects(real, caplog):
+    memory = create(real)
+    store(real, memory, range(3))
+    count(real.query.aggregate(memory))
+    caplog.set_level(logging.DEBUG, "weaviate")
+
+    def requests_for(limit):
+        caplog.clear()
+        assert numbers(select(real, memory).with_limit(limit).do()) == [0, 1, 2]
+        return caplog.text.count(" attempt ")
+
+    assert requests_for(7000) == requests_for(10_000) == requests_for(70)

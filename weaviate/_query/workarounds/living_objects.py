@@ -80,8 +80,8 @@ class LivingObjects(Workaround):
         """Answer a `Get` without a filter. A filter would slow down a vector search, and change the order of a list."""
         rows = None
         is_first_page = request.arguments.keys() <= _OF_FIRST_PAGES and not calls_models(request.given)
-        if is_first_page and request.limit and not self.server.is_retry:
-            spare = request.selecting(expiry.dates).changed(limit=request.limit * 3 // 2 + 2)
+        if is_first_page and request.limit and request.limit <= MOST_RESULTS and not self.server.is_retry:
+            spare = request.selecting(expiry.dates).changed(limit=min(request.limit * 3 // 2 + 2, MOST_RESULTS))
             if len(rows := (yield from rows_of(spare))) >= request.limit:
                 return rows[: request.limit]
         if not request.arguments.keys() <= _OF_LISTS:
