@@ -267,9 +267,9 @@ def test_the_duration_of_an_older_module_hides_nothing_if_the_class_can_not_be_r
     real.schema.update_config(memory.__collection__, {"objectTtlConfig": {"defaultTtl": 2 * DAY}})
 
     with weaviate.Client(real._connection.url, transport=WithoutClasses()) as client:
-        with pytest.warns(UserWarning, match="reads of objects can't leave out .* no route"):
+        with pytest.warns(UserWarning, match="reads of objects can't leave out .* 400"):
             assert numbers(client.data_object.iterate(memory)) == [0, 1, 2]
-        with pytest.warns(UserWarning, match="queries can't leave out .* no route"):
+        with pytest.warns(UserWarning, match="queries can't leave out .* 400"):
             assert count(client.query.aggregate(memory)) == 3
         assert numbers(client.data_object.get(class_name=memory)) == [0, 1, 2]
         assert numbers(select(client, memory).do()) == [0, 1, 2]
