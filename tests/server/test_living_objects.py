@@ -313,8 +313,16 @@ def test_a_reference_from_a_batch_warns_by_name_if_the_class_is_cached_and_also_
         client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.5).do()
         with pytest.warns(UserWarning, match="too early"):
             batch.add_reference(uuid_of(1), name, "answers", uuid_of(0), name)
-    with real.batch as batch, pytest.warns(UserWarning, match="too early"):
+    with weaviate.Client(real._connection.url) as client, client.batch as batch, pytest.warns(match="too early"):
         batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
+
+
+def test_a_reference_from_a_batch_warns_by_name_in_a_class_that_the_client_has_just_created(real):
+    name = create(real, "_lastUpdateTimeUnix", DAY).__collection__
+    uuid = real.data_object.create({}, name)
+
+    with real.batch as batch, pytest.warns(UserWarning, match="too early"):
+        batch.add_reference(uuid, name, "answers", uuid, name)
 
 
 READS_OF_OBJECTS = {

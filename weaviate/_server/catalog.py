@@ -421,6 +421,11 @@ class Catalog:
         if isinstance(key, str) and is_object(value) and (names := harmed_by_blank_texts(value, self.apis.release)):
             self.apis.field_properties[key] = names
 
+    def known_class(self, name: str) -> JsonObject | None:
+        """Return a class as this client has recently read or created it, for a warning. No request is sent."""
+        recalled = (self.recall(name), self.recall(("created", name)))
+        return next((known.value for known in recalled if known.is_current), None)
+
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
         """Return the definition of a class from the cache, or from the server if the cached definition is stale.
 

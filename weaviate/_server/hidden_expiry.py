@@ -6,12 +6,13 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go
 
 from __future__ import annotations
 
-import json
 import time
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple
+
+import orjson
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import properties_by_name, section
@@ -186,9 +187,8 @@ def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: obje
     The class is known from the catalog, or else from `class_name` if that is a typed class.
     """
     catalog = Catalog.of(connection)
-    known = catalog.recall(name)
-    if known.is_current:
-        ttl = TimeToLive.of(known.value)
+    if definition := catalog.known_class(name):
+        ttl = TimeToLive.of(definition)
     elif isinstance(class_name, type):
         ttl = _declared_ttl(getattr(class_name, "__settings__", "{}"))
     else:
@@ -202,4 +202,4 @@ def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: obje
 
 @lru_cache(maxsize=1000)
 def _declared_ttl(settings: str) -> TimeToLive | None:
-    return TimeToLive.of(json.loads(settings))
+    return TimeToLive.of(orjson.loads(settings))

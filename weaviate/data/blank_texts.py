@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import BLANK_TEXT, BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts
+from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
 from weaviate._server.catalog import Catalog
 from weaviate.types import TypedClass, is_mapping
@@ -38,7 +39,7 @@ def warn_of_blank_texts(
     suspects = _declared_properties(model, connection.apis.release) if isinstance(model, type) else ()
     suspects = suspects or connection.apis.field_properties.get(name, ())
     if suspects and is_mapping(properties) and blank_properties(properties, suspects):
-        exposed = exposed_properties(connection, _recent_definition(connection, name), model)
+        exposed = exposed_properties(connection, Catalog.of(connection).known_class(name), model)
         for found in blank_properties(properties, exposed):
             warn_once(connection, name, found, partial(warn_caller, category=UserWarning))
 
@@ -47,16 +48,12 @@ def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) 
     """Let writes by a class name warn for as long as the catalog would keep the classes that were just created."""
     for given in classes:
         definition = _as_created(given, connection.apis.release)
-        if names := harmed_by_blank_texts(definition, connection.apis.release):
+        names = harmed_by_blank_texts(definition, connection.apis.release)
+        if names or TimeToLive.of(definition):
             # It is not kept under the name alone: queries must not take it for the definition that the server has.
             Catalog.of(connection).keep(("created", given["class"]), definition)
+        if names:
             connection.apis.field_properties[given["class"]] = names
-
-
-def _recent_definition(connection: BaseConnection, name: str) -> JsonObject | None:
-    catalog = Catalog.of(connection)
-    recalled = (catalog.recall(name), catalog.recall(("created", name)))
-    return next((known.value for known in recalled if known.is_current), None)
 
 
 def _as_created(definition: JsonObject, release: Release) -> JsonObject:
