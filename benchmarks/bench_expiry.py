@@ -24,7 +24,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from benchmarks.harness import print_table
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ import numpy as np
 
 import weaviate
 from benchmarks.harness import Case, environment, print_table, run_rounds
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 

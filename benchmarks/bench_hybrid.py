@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from benchmarks.bench_server import Table, Work, measure, server, workers
 from benchmarks.harness import print_table
 from benchmarks.server_client import DEPTHS, TICKET_DIMENSIONS, page_name
-from tests import servers
+from tests.support import servers
 
 if TYPE_CHECKING:
     import weaviate

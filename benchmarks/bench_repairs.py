@@ -26,7 +26,7 @@ from uuid import NAMESPACE_OID, uuid5
 
 import weaviate
 from benchmarks.harness import print_table
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 
 if TYPE_CHECKING:

@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Self
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table, serving
 from benchmarks.server_client import DIMENSIONS, NOTES
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 

@@ -18,7 +18,7 @@ import numpy as np
 
 import weaviate
 from benchmarks.harness import print_table
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 
 ROWS, DIMENSIONS, ROUNDS = 5000, 768, 5

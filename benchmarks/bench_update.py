@@ -18,7 +18,7 @@ from uuid import NAMESPACE_DNS, uuid5
 
 import weaviate
 from benchmarks.harness import Case, environment, print_table
-from tests import servers
+from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 

@@ -15,12 +15,14 @@ import sys
 import zipfile
 from collections import Counter
 from pathlib import Path
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
 import pytest
 
-from tests import parts, ray_cluster, servers
-from tests.shared_work import build_once
+from tests.support import parts, ray_cluster, servers
+from tests.support.parts import versions_for
+from tests.support.servers import ServerFactory
+from tests.support.shared_work import build_once
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -32,10 +34,6 @@ REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").repla
 RUNNING = pytest.StashKey[dict[tuple[str, frozenset[tuple[str, str]]], servers.Server]]()
 SETTINGS_OF_BACK_ENDS = ({}, {"DISABLE_GRAPHQL": "true"}, servers.CLOUD_SETTINGS)
 LONG_FOLDERS = ("server", "docs", "packaging", "typing", "releases", "codegen", "search", "gateway", "local")
-
-
-class ServerFactory(Protocol):
-    def __call__(self, version: str, env: Mapping[str, str] | None = None) -> servers.Server: ...
 
 
 @pytest.fixture(scope="session")
@@ -126,17 +124,6 @@ def ray_logs() -> Iterator[Path]:
         yield logs
 
 
-def versions_for(test: pytest.Item) -> list[str]:
-    """Return the versions that a test runs on, by its marks."""
-    versions = list(servers.VERSIONS)
-    for mark in test.iter_markers():
-        if mark.name == "since":
-            versions = [version for version in versions if version >= mark.args[0]]
-        elif mark.name == "only":
-            versions = [version for version in versions if version in mark.args]
-    return versions
-
-
 def without_binary(versions: Iterable[str]) -> list[str]:
     return [version for version in versions if servers.newest_release(version) is None]
 
@@ -149,7 +136,7 @@ def how_to_get(missing: list[str]) -> str:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--part", choices=("short", "long"), help="run one part of the tests; see tests/parts.py")
+    parser.addoption("--part", choices=("short", "long"), help="run one part of the tests; see tests/support/parts.py")
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -14,7 +14,7 @@ import weaviate_rest
 from weaviate_codegen.cli import main
 
 import weaviate
-from tests.newer_server import INSTALLED, newer_server, protoc, write_proto
+from tests.support.newer_server import INSTALLED, newer_server, protoc, write_proto
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 TITLE = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}

@@ -12,7 +12,8 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.docs.test_examples import ROOT, blocks
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
 
 TUTORIAL = ROOT / "docs" / "tutorial.md"
 RECIPES = ROOT / "docs" / "recipes"

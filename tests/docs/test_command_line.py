@@ -7,7 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tests.local_mode import serving
+from tests.support.local_mode import serving
 from weaviate.cli.command_line import main
 
 if TYPE_CHECKING:

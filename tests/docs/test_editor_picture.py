@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.docs import editor_picture
+from tests.programs import editor_picture
 
 pytestmark = [pytest.mark.tools, pytest.mark.large_package]
 
@@ -12,7 +12,7 @@ pytestmark = [pytest.mark.tools, pytest.mark.large_package]
 def test_the_picture_is_up_to_date(tmp_path):
     drawn = editor_picture.draw(tmp_path)
 
-    assert drawn == editor_picture.PICTURE.read_text(), "run python -m tests.docs.editor_picture"
+    assert drawn == editor_picture.PICTURE.read_text(), "run python -m tests.programs.editor_picture"
 
 
 def test_the_picture_offers_properties_and_no_internal_names():

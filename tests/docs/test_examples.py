@@ -13,51 +13,28 @@ import os
 import re
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
-from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.pages import (
+    LIBRARY_SCHEMA,
+    PAGES,
+    blocks,
+    serve_with_stand_ins,
+    shown_output,
+    uses_library,
+    write_library,
+    write_memories,
+)
+from tests.support.paths import ROOT
 from tests.typing import checkers
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
-from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
 
-ROOT = Path(__file__).parents[2]
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
 GUIDES = sorted(ROOT.glob("docs/guides/*.md"))
 EXAMPLES = sorted((ROOT / "examples").glob("*.py"))
 MODULES = sorted(path for path in (ROOT / "weaviate").rglob("*.py") if ">>> " in path.read_text())
-
-LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
-
-FENCE = re.compile(r"(`{3,})\s*(.*?)\s*")
-OUTPUT = re.compile(r"\s*print\(.*\)  # (.+)|# (.+)")
-
-
-def blocks(page, kinds=("python",)):
-    """The code of a page: each block's first line and its lines. Blocks that don't run are of the kind "python no-run"."""
-    lines = iter(enumerate(page.read_text().splitlines(), 1))
-    for number, line in lines:
-        if fence := FENCE.fullmatch(line):
-            code = []
-            for _, inner in lines:
-                if inner.strip() == fence[1]:
-                    break
-                code.append(inner)
-            if fence[2] in kinds:
-                yield number, code
-
-
-def shown_output(code):
-    """What a block says that it prints: comments behind a `print`, or below it."""
-    below_print = False
-    for line in code:
-        match = OUTPUT.fullmatch(line)
-        if match and (match[1] or below_print):
-            yield match[1] or match[2]
-        below_print = "print(" in line or bool(match and below_print)
 
 
 def with_marks(page):
@@ -65,28 +42,8 @@ def with_marks(page):
     return pytest.param(page, marks=[pytest.mark.tools] if "import ray" in page.read_text() else [])
 
 
-def uses_library(page):
-    return any(re.match(r"(from|import) library\b", line) for _, code in blocks(page) for line in code)
-
-
-def write_library(folder):
-    codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
-
-
 def uses_memories(page):
     return any("import memories" in code for _, code in blocks(page))
-
-
-def write_memories(folder):
-    """Generate the module of the guide to expiry. It is not part of `library`, which needs no setting of a server."""
-    [(_, schema)] = blocks(ROOT / "docs" / "guides" / "expiry.md", ("json",))
-    (folder / "memories.json").write_text("\n".join(schema))
-    codegen(["classes", "--strict", "--client", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
-
-
-def serve_with_stand_ins():
-    models = {"vectorizer": HashingVectorizer(), "generator": echo_generator, "reranker": word_reranker}
-    return serve(grpc_port=None, env={"BACKUP_FILESYSTEM_PATH": "backups"}, **models)
 
 
 @pytest.fixture

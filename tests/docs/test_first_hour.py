@@ -10,7 +10,8 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.docs.test_examples import LIBRARY_SCHEMA, ROOT, blocks, shown_output, write_library
+from tests.support.pages import LIBRARY_SCHEMA, blocks, shown_output, write_library
+from tests.support.paths import ROOT
 from weaviate import version
 from weaviate.cli.command_line import main as command
 from weaviate.local import ModelVectorizer, serve

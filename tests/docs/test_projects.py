@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from tests.docs import projects
-from tests.docs.test_examples import ROOT
+from tests.support.paths import ROOT
 
 QUOTING = [projects.RECIPES / "search-page.md", projects.RECIPES / "nightly-sync.md"]
 

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 from weaviate_codegen.cli import main as codegen
 
-from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.support.pages import blocks, shown_output
+from tests.support.paths import ROOT
 from tests.typing import checkers
 
 README = ROOT / "README.md"

@@ -6,7 +6,7 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.local_mode import serving
+from tests.support.local_mode import serving
 
 pytest.importorskip("fastapi")
 

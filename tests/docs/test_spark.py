@@ -2,8 +2,9 @@
 
 import pytest
 
-from tests import local_mode
-from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.support import local_mode
+from tests.support.pages import blocks, shown_output
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.large_package
 

@@ -1,7 +1,5 @@
 """v3 programs run unchanged, and mypy and pyright with their default settings accept them and all documented examples."""
 
-import importlib.util
-import inspect
 import json
 import subprocess
 import sys
@@ -10,11 +8,11 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.docs.test_examples import PAGES, ROOT, blocks, write_library, write_memories
+from tests.support.pages import PAGES, blocks, write_library, write_memories
+from tests.support.paths import ROOT
+from tests.support.v3_programs import PROGRAMS, create_classes, functions
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer
-
-PROGRAMS = sorted((ROOT / "tests" / "data" / "typing" / "v3").glob("*.py"))
 
 # Undoes --strict for one file. Options of the command would need a cache of their own.
 MYPY_DEFAULTS = """
@@ -22,36 +20,6 @@ MYPY_DEFAULTS = """
 # mypy: allow-any-generics, allow-subclassing-any, no-warn-return-any, no-warn-unused-ignores, no-strict-equality
 # mypy: no-extra-checks, disable-error-code=import-untyped
 """
-
-
-def functions(*names):
-    """Every function that takes a client, of all programs or of these."""
-    for path in [path for path in PROGRAMS if not names or path.stem in names]:
-        spec = importlib.util.spec_from_file_location(f"v3_{path.stem}", path)
-        module = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(module)
-        for name, function in inspect.getmembers(module, inspect.isfunction):
-            if "client" in inspect.signature(function).parameters:
-                yield pytest.param(function, id=f"{path.stem}-{name}")
-
-
-def create_classes(client):
-    """Create the classes that the programs expect."""
-    text = {"dataType": ["text"]}
-    client.schema.create_class({"class": "Author", "properties": [{"name": "name", **text}]})
-    client.schema.create_class(
-        {
-            "class": "Article",
-            "properties": [
-                {"name": "title", **text},
-                {"name": "body", **text},
-                {"name": "tags", "dataType": ["text[]"]},
-                {"name": "location", "dataType": ["geoCoordinates"]},
-                {"name": "hasAuthor", "dataType": ["Author"]},
-                {"name": "wordCount", "dataType": ["int"]},
-            ],
-        }
-    )
 
 
 @pytest.mark.filterwarnings("ignore:Dep002")

@@ -4,7 +4,7 @@ import httpx
 
 from tests.gateway import users
 from tests.gateway.process import gateway_process
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 
 def test_nobody_learns_the_names_that_another_user_may_see(server):

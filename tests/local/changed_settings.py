@@ -19,7 +19,8 @@ from typing import Any, Literal, get_args, get_origin, get_type_hints, is_typedd
 
 from weaviate_rest.settings import Class
 
-from .conftest import Exchange, exchange_with, prop
+from tests.support.definitions import prop
+from tests.support.stand_ins import Exchange, exchange_with
 
 Place = tuple[str | int, ...]
 

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 
 from hypothesis import strategies as st
 
-from .conftest import prop, uid
+from tests.support.definitions import prop, uid
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -23,7 +23,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from .conftest import Exchange, exchange_with
+from tests.support.stand_ins import Exchange, exchange_with
 
 Step = dict[str, Any]
 

@@ -7,12 +7,11 @@ from array import array
 import orjson
 import pytest
 
+from tests.programs.explore import RECORDINGS
 from tests.search import library
 from tests.search.comparison import Server, difference
-from tests.search.explore import RECORDINGS
+from tests.support.stand_ins import exchange_with
 from weaviate.local import serve
-
-from .conftest import exchange_with
 
 WITH_MODULES = "Scene"
 

@@ -7,10 +7,10 @@ import re
 import pytest
 
 import weaviate
+from tests.support.stand_ins import exchange_with
 from weaviate.local import LocalTransport
 
 from .changed_settings import CLASSES, flat, outcomes, recording
-from .conftest import exchange_with
 
 DIFFERENCES = {
     r'filterStrategy: "pathseer"': "later servers have it",

@@ -12,8 +12,8 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.stand_ins import exchange_with
 
-from .conftest import exchange_with
 from .processes import environment, run, serving
 
 if TYPE_CHECKING:

@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-
-from .conftest import uid
+from tests.support.definitions import uid
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -6,7 +6,7 @@ import time
 import pytest
 
 import weaviate
-from tests.expiring_classes import DAY, create, numbers, store, uuid_of
+from tests.support.expiring_classes import DAY, create, numbers, store, uuid_of
 from weaviate.local import LocalTransport, ProductionWarning, serve
 
 pytestmark = pytest.mark.filterwarnings("error")

@@ -11,10 +11,11 @@ import grpc
 import pytest
 
 import weaviate
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import exchange_with
 from weaviate.connect.protobuf import decode, encode
 from weaviate.local import HashingVectorizer, serve
 
-from .conftest import exchange_with, prop, uid
 from .processes import environment
 
 KEYS = {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right"}

@@ -12,11 +12,10 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.support.stand_ins import exchange_with
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
-
-from .conftest import exchange_with
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -6,8 +6,7 @@ from fnmatch import fnmatchcase
 import pytest
 
 import weaviate
-
-from .conftest import prop, uid
+from tests.support.definitions import prop, uid
 
 WORDS = ["sea", "tide", "İstanbul", "moon", "salt", "海"]
 

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
+from tests.support.definitions import uid
 
-from .conftest import uid
 from .processes import environment
 
 if TYPE_CHECKING:

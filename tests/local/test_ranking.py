@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import Exchange
 from weaviate.local.search.grouping import value_text
 from weaviate.local.search.hybrid import WeightedResults, autocut, fuse
-
-from .conftest import Exchange, prop, uid
 
 KEYWORDS = WeightedResults("keyword,bm25", 0.5, [(5, 3.0), (3, 2.0), (7, 2.0), (1, 0.5)])
 VECTORS = WeightedResults("vector,hybridVector", 0.5, [(1, 1.0), (2, 0.5), (5, 0.0)])

@@ -15,7 +15,7 @@ from weaviate.local import ProductionWarning
 from .recorded import RECORDINGS, Step, ask, difference, load
 
 if TYPE_CHECKING:
-    from .conftest import Exchange
+    from tests.support.stand_ins import Exchange
 
 SCENARIOS = {name: steps for path in RECORDINGS for name, steps in load(path).items()}
 METRICS = ("dot", "l2-squared", "manhattan", "hamming")

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 if TYPE_CHECKING:
-    from .conftest import Exchange
+    from tests.support.stand_ins import Exchange
 
 SNAPSHOT = Path(__file__).parents[2] / "codegen" / "snapshots" / "openapi-1.39.json"
 OPERATIONS = [

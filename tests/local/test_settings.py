@@ -8,9 +8,9 @@ from http.client import HTTPConnection
 import pytest
 
 import weaviate
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import exchange_with
 from weaviate.local import HashingVectorizer, LocalTransport, ProductionWarning, serve
-
-from .conftest import exchange_with, prop, uid
 
 TENANTS = {"enabled": True, "autoTenantActivation": True}
 

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.local import LocalTransport
-
-from .conftest import Exchange, exchange_with, prop, uid
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -11,10 +11,11 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import exchange_with
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.local import LocalTransport
 
-from .conftest import exchange_with, prop, uid
 from .processes import environment
 
 QUERIES = [

@@ -11,10 +11,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
+from tests.support.definitions import uid
+from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.connect.transport import Deadline, Request, Transport
 from weaviate.local import LocalTransport
 
-from .conftest import Exchange, exchange_with, uid
 from .processes import environment
 
 BUG = "this is a bug of local mode"

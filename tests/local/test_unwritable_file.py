@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.local import LocalTransport
 from weaviate.local.exchange import Refusal
 from weaviate.local.storage.store import Journal, Store
-
-from .conftest import Exchange, exchange_with, prop, uid
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

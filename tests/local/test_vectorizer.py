@@ -10,11 +10,12 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 import weaviate
+from tests.support.definitions import uid
+from tests.support.stand_ins import exchange_with
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.local.storage.collection import Collection
 from weaviate.local.vectorizer import text_of
 
-from .conftest import exchange_with, uid
 from .processes import environment
 
 if TYPE_CHECKING:

@@ -1,25 +1,19 @@
 """Completions and signatures: of the language servers of basedpyright, ty and pyrefly, and of jedi in Jupyter."""
 
 import json
-import os
 import re
-import subprocess
 import sys
-from contextlib import contextmanager
 from pathlib import Path
 
 import jedi
 import pytest
 from weaviate_codegen.cli import main as codegen
 
+from tests.support.language_servers import SERVERS, started
+
 pytestmark = pytest.mark.large_package
 
 ROOT = Path(__file__).parents[2]
-SERVERS = {
-    "basedpyright": ["basedpyright-langserver", "--stdio"],
-    "ty": ["ty", "server"],
-    "pyrefly": ["pyrefly", "lsp"],
-}
 PROGRAM = """\
 import weaviate
 from tests.typing.typed_library import Article, ArticleDetails, Author
@@ -99,51 +93,6 @@ def closed(line):
     return line + '"' * (line.count('"') % 2) + closing
 
 
-class LanguageServer:
-    """Speaks the language server protocol over the pipes of a process."""
-
-    def __init__(self, command):
-        self._process = subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, cwd=ROOT
-        )
-        self._number = 0
-
-    def notify(self, method, params):
-        self._send({"method": method, "params": params})
-
-    def ask(self, method, params):
-        self._number += 1
-        number = self._number
-        self._send({"id": number, "method": method, "params": params})
-        while True:
-            message = self._receive()
-            if "method" in message and "id" in message:
-                items = (message.get("params") or {}).get("items", ())
-                self._send({"id": message["id"], "result": [{} for _ in items]})
-            elif message.get("id") == number:
-                return message["result"]
-
-    def close(self):
-        self._process.kill()
-        self._process.wait()
-        self._process.stdin.close()
-        self._process.stdout.close()
-
-    def _send(self, message):
-        body = json.dumps({"jsonrpc": "2.0"} | message).encode()
-        self._process.stdin.write(b"Content-Length: %d\r\n\r\n%s" % (len(body), body))
-        self._process.stdin.flush()
-
-    def _receive(self):
-        length = 0
-        while line := self._process.stdout.readline().strip():
-            name, _, value = line.partition(b":")
-            if name.lower() == b"content-length":
-                length = int(value)
-        assert length, "the language server is gone"
-        return json.loads(self._process.stdout.read(length))
-
-
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
     """A folder with the module `library` and its stub."""
@@ -155,25 +104,6 @@ def folder(tmp_path_factory):
     path.joinpath("ty.toml").write_text(f"[environment]\npython = {python}\nextra-paths = {paths}")
     path.joinpath("pyrefly.toml").write_text(f"python-interpreter-path = {python}\nsearch-path = {paths}")
     return path
-
-
-@contextmanager
-def started(name, folder):
-    program, *arguments = SERVERS[name]
-    command = Path(sys.executable).with_name(program)
-    if not command.exists():
-        pytest.skip(f"{program} is not installed next to this Python")
-    server = LanguageServer([command, *arguments])
-    root = {"uri": folder.as_uri(), "name": "root"}
-    try:
-        server.ask(
-            "initialize",
-            {"processId": os.getpid(), "rootUri": root["uri"], "capabilities": {}, "workspaceFolders": [root]},
-        )
-        server.notify("initialized", {})
-        yield server
-    finally:
-        server.close()
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 ROOT = Path(__file__).parents[2]
 PYTHON = ROOT / ".venv-beside" / "bin" / "python"

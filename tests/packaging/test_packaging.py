@@ -14,8 +14,8 @@ import pytest
 from packaging.requirements import Requirement
 from ruamel.yaml import YAML
 
-from tests import architecture
-from tests.unit.test_architecture import source_folders
+from tests.support import architecture
+from tests.support.architecture import source_folders
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = {

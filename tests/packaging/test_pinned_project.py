@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from uv import find_uv_bin
 
-from tests.docs.test_examples import blocks
+from tests.support.pages import blocks
 from weaviate.local import serve
 
 pytestmark = pytest.mark.tools

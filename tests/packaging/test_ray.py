@@ -13,7 +13,7 @@ from pyarrow import parquet
 from ray.data.datasource import WriteResult
 
 import weaviate
-from tests import expiring_classes, local_mode
+from tests.support import expiring_classes, local_mode
 from weaviate import classes
 from weaviate.exceptions import BatchError
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource

@@ -9,8 +9,9 @@ import sysconfig
 import pytest
 from weaviate_codegen.cli import main
 
-from tests.docs.test_examples import ROOT, blocks
-from tests.newer_server import SNAPSHOTS, newer_server
+from tests.support.newer_server import SNAPSHOTS, newer_server
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
 from tests.typing import checkers
 
 GUIDE = ROOT / "docs" / "operations" / "new-servers.md"

@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.unit.migration.test_interruptions import CONVERTED, ONE, THREE, TWO, WANTED
+from tests.support.definitions import ONE, THREE, TWO
+from tests.support.migrations import CONVERTED, WANTED
 from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools

@@ -16,9 +16,9 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.docs.test_examples import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
+from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"

@@ -11,7 +11,7 @@ from typing import Any, TypeAlias
 from graphql import parse
 
 import weaviate
-from tests.unit.search.support import run
+from tests.support.messages import run
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.protobuf import decode, encode

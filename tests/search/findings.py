@@ -114,7 +114,7 @@ class Exploration:
             options.append("--expiry")
         if server.mostly_searches:
             options.append("--searches")
-        return f"python -m tests.search.explore {' '.join(options)}"
+        return f"python -m tests.programs.explore {' '.join(options)}"
 
     def _shrunk(self, verdict: Verdict, end: float) -> Verdict:
         """Leave out what the finding does not need, for as long as there is time."""

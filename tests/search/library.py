@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, TypeAlias
 
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
 
 Exchange: TypeAlias = Callable[..., tuple[int, Any]]
 """Sends a request, given its method, path and body; returns the status and the decoded answer."""

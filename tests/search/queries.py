@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 import weaviate_graphql.tables as tables
 from hypothesis import strategies as st
 
-from tests.local.conftest import uid
 from tests.local.random_queries import Name, call
 from tests.search.library import CLASSES, EDGES, SCENE, TENANTS
+from tests.support.definitions import uid
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -7,7 +7,6 @@ from typing import get_args, get_type_hints, is_typeddict
 import pytest
 from weaviate_rest import definitions, settings
 
-from tests.local.conftest import prop
 from tests.search import program_parts
 from tests.search.aggregate_calls import Count
 from tests.search.blame import OTHERWISE_WRONG, WORSE
@@ -19,7 +18,8 @@ from tests.search.histories import CREATE, Case, Step
 from tests.search.search_calls import Groups, SearchWalk
 from tests.search.searches import Search
 from tests.search.verdicts import Run
-from tests.servers import NEWEST
+from tests.support.definitions import prop
+from tests.support.servers import NEWEST
 
 
 def assert_no_findings(exploration):

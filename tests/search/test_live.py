@@ -6,11 +6,11 @@ from contextlib import ExitStack
 import pytest
 
 import weaviate
-from tests.local.conftest import exchange_with
+from tests.programs.explore import compare, explored
 from tests.search import library, modules
 from tests.search.comparison import Server
-from tests.search.explore import compare, explored
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
+from tests.support.stand_ins import exchange_with
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 QUERY = "{Get{Article{title}}}"

@@ -1,14 +1,14 @@
 """What a real server answered, replayed: the messages for a query, and the answer made of their replies.
 
-`python -m tests.search.explore --record` records it again, which a change of the messages makes necessary.
+`python -m tests.programs.explore --record` records it again, which a change of the messages makes necessary.
 """
 
 import gzip
 
 import orjson
 
+from tests.programs.explore import RECORDINGS
 from tests.search.comparison import answer_recorded, difference
-from tests.search.explore import RECORDINGS
 
 
 def test_messages_and_answers_are_those_of_a_real_server():

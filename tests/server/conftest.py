@@ -21,10 +21,11 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests import local_mode
-from tests.blocking_facade import blocking_client
-from tests.conftest import versions_for
-from tests.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST
+from tests.support import local_mode
+from tests.support.blocking_facade import blocking_client
+from tests.support.definitions import classes_like
+from tests.support.parts import versions_for
+from tests.support.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.transport import Request
 
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
-    from tests.conftest import ServerFactory
+    from tests.support.servers import ServerFactory
     from weaviate.connect.transport import Deadline, Response
 
 
@@ -226,3 +227,17 @@ def make_class(client: weaviate.Client, back_end: BackEnd) -> Iterator[ClassMake
     yield make
     for name in made:
         client.schema.delete_class(name)
+
+
+@pytest.fixture
+def name(client, back_end, request, monkeypatch):
+    """A name for a class. Classes and aliases that start with it are gone after the test."""
+    if request.node.callspec.params["back_end"] in local_mode.BACK_ENDS:  # only real servers get the wait for writers
+        monkeypatch.setattr("weaviate.migration.class_replacement._WATCH_SECONDS", 0.0)
+    name = f"Test{uuid4().hex}"
+    yield name
+    for item in (client.rest.aliases.get().aliases or ()) if back_end.version >= "1.32" else ():
+        if item.alias.startswith(name):
+            client.rest.aliases.delete(item.alias)
+    for each in classes_like(client, name):
+        client.schema.delete_class(each)

@@ -3,9 +3,9 @@
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS, IN_PROCESS
 from tests.server.issuer import running_issuer
-from tests.servers import NEWEST
+from tests.support.local_mode import BACK_ENDS, IN_PROCESS
+from tests.support.servers import NEWEST
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.exceptions import AuthenticationFailedException, UnexpectedStatusCodeException
 

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import pytest
 
-from tests import local_mode
+from tests.support import local_mode
 from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 
 

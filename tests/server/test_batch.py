@@ -6,8 +6,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS, IN_PROCESS
-from tests.servers import VERSIONS
+from tests.support.local_mode import BACK_ENDS, IN_PROCESS
+from tests.support.servers import VERSIONS
 from weaviate import Shard, Tenant, WeaviateErrorRetryConf
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException

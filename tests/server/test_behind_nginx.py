@@ -11,7 +11,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.server.rag_program import run
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 

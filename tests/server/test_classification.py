@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.servers import WITHOUT_GRAPHQL
+from tests.support.servers import WITHOUT_GRAPHQL
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import get_valid_uuid
 

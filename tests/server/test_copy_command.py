@@ -7,16 +7,15 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests import copied_library
-from tests.servers import NEWEST
+from tests.support import copied_library
+from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-    from tests.conftest import ServerFactory
-    from tests.servers import Server
+    from tests.support.servers import Server, ServerFactory
 
 
 @pytest.fixture

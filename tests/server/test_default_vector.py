@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import pytest
 
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
 
 pytestmark = [pytest.mark.since("1.39"), pytest.mark.not_for("file", "reopened", reason="the same as memory")]
 VECTOR = [0.5, 0.25]

@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 from weaviate._server.replicas import MatchesOnAnyReplica
 
 SPELLINGS = [str, str.upper, str.title, lambda uuid: uuid.replace("-", ""), "{{{}}}".format, "urn:uuid:{}".format]

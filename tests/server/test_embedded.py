@@ -11,8 +11,9 @@ import httpx
 import pytest
 
 import weaviate
-from tests import servers
-from tests.docs.test_examples import ROOT, blocks
+from tests.support import servers
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
 from weaviate.embedded.database import free_ports
 
 if TYPE_CHECKING:

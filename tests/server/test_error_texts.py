@@ -7,9 +7,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.servers import NEWEST
-from tests.unit.cli.conftest import serving
-from tests.unit.support import answer
+from tests.support.servers import NEWEST
+from tests.support.stand_ins import answer, serving
 from weaviate._server import error_texts
 from weaviate._server.error_texts import LONG_WAITS, SHORT_WAITS
 from weaviate.connect import Response

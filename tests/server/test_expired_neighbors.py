@@ -7,10 +7,10 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests.local.conftest import prop
 from tests.search import modules
 from tests.search.program_parts import built, remove, wait_for_vectors, without_definitions, write
-from tests.servers import NEWEST
+from tests.support.definitions import prop
+from tests.support.servers import NEWEST
 
 NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
 APIS = pytest.mark.parametrize("api", ["auto", "graphql"])

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 DAY = 86_400
 

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 
 import weaviate
-from tests.servers import CLOUD
+from tests.support.servers import CLOUD
 from weaviate.schema import Tenant
 
 NAMED = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}

@@ -19,12 +19,12 @@ from gql import Client, gql
 from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.httpx import HTTPXTransport
 
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from tests.conftest import ServerFactory
+    from tests.support.servers import ServerFactory
 
 pytestmark = pytest.mark.tools
 

@@ -5,8 +5,8 @@ from contextlib import nullcontext
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
-from tests.servers import NEWEST
+from tests.support.definitions import prop, uid
+from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.parametrize("version", ["1.39", NEWEST])
 

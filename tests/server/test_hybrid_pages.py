@@ -6,8 +6,8 @@ from collections import Counter
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
-from tests.servers import NEWEST
+from tests.support.definitions import prop, uid
+from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="the same as other forms")
 ON_FEWER_SERVERS = pytest.mark.not_for("1.30", NEWEST, reason="the same as the other servers")

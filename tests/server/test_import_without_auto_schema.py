@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 
 import weaviate
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 CHECKSUM = "ab" * 16
 BOOK = {"class": "Book", "properties": [{"name": "title", "dataType": ["text"]}]}

@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 import weaviate
-from tests.local.conftest import prop
+from tests.support.definitions import prop
 from weaviate.exceptions import QueryValueError, ServerTooOldError
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")

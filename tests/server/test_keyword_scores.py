@@ -4,7 +4,7 @@ from math import log
 
 import pytest
 
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
 
 pytestmark = pytest.mark.only("1.39")  # which local mode follows; 1.40 has other scores
 

@@ -14,12 +14,12 @@ import httpx
 import pytest
 
 import weaviate
-from tests import servers
-from tests.docs.test_examples import ROOT
-from tests.local.conftest import prop, uid
 from tests.search.program_parts import build_index, built, reload_tenant, without_definitions, write
-from tests.servers import NEWEST
-from tests.unit.support import client_of
+from tests.support import servers
+from tests.support.definitions import prop, uid
+from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
+from tests.support.stand_ins import client_of
 from weaviate._core import server_faults as faults
 from weaviate._core.arguments import release_numbers
 from weaviate.local import ProductionWarning
@@ -147,7 +147,7 @@ def test_a_negation_after_a_shard_was_loaded_again(client, make_class, repaired,
     with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
         repaired(faults.NEGATED_COUNT, count, right=[1], is_noted=False)
     objects = client.query.get(name, ["n"]).with_where(not_nine).with_tenant("anna")
-    if back_end.version != "1.30":  # there it takes the flushes of `tests/search/explore.py`
+    if back_end.version != "1.30":  # there it takes the flushes of `tests/programs/explore.py`
         repaired(faults.OLD_VERSIONS, objects, right=[3], is_noted=False)
     assert client.batch.delete_objects(name, not_nine, tenant="anna")["results"]["successful"] == 1
 

@@ -7,9 +7,9 @@ from uuid import NAMESPACE_DNS, uuid5
 import pytest
 
 import weaviate
-from tests import local_mode
-from tests.local.conftest import prop
-from tests.servers import NEWEST
+from tests.support import local_mode
+from tests.support.definitions import prop
+from tests.support.servers import NEWEST
 
 pytestmark = [
     pytest.mark.since("1.30"),

@@ -6,9 +6,9 @@ import time
 import pytest
 
 import weaviate
-from tests.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
 from tests.server.test_roles_and_users import SETTINGS
-from tests.servers import NEWEST
+from tests.support.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
+from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions
 
 pytestmark = pytest.mark.filterwarnings("error")

@@ -13,7 +13,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.search.comparison import difference
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 from weaviate._core.arguments import release_numbers
 from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
 from weaviate.connect.encoding import ServerUrl

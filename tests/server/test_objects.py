@@ -9,7 +9,7 @@ import numpy
 import pytest
 
 import weaviate
-from tests.local_mode import IN_PROCESS
+from tests.support.local_mode import IN_PROCESS
 from weaviate._core.objects import ObjectContent, differences
 from weaviate.connect.encoding import encode_json
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException

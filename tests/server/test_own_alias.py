@@ -5,11 +5,9 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests.server.test_schema_changes import ONE, classes_like, name, stored, typed  # noqa: F401
-from tests.servers import NEWEST, wait_until_writable
+from tests.support.definitions import ONE, classes_like, stored, typed
+from tests.support.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
-
-# ruff: noqa: F811 - `name` is a fixture
 
 pytestmark = pytest.mark.since("1.39")
 

@@ -6,9 +6,8 @@ import pytest
 
 import weaviate
 from tests.search.modules import embedding
-from tests.servers import NEWEST
-from tests.unit.cli.conftest import serving
-from tests.unit.support import answer
+from tests.support.servers import NEWEST
+from tests.support.stand_ins import answer, serving
 from weaviate.util import generate_uuid5
 
 A, OWN = generate_uuid5("a"), [1.0, 2.0, 3.0, 4.0]

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests import local_mode, servers
-from tests.docs.test_examples import blocks, shown_output
+from tests.support import local_mode, servers
+from tests.support.pages import blocks, shown_output
 
 pytestmark = pytest.mark.tools
 

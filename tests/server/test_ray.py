@@ -6,7 +6,7 @@ import pyarrow as pa
 import pytest
 
 import weaviate
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 from weaviate import Tenant
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 from weaviate.util import generate_uuid5

@@ -8,9 +8,10 @@ from uuid import UUID, uuid4
 import pytest
 
 import weaviate
-from tests.blocking_facade import blocking_client
-from tests.docs.test_examples import ROOT, blocks, shown_output, write_library
-from tests.servers import NEWEST
+from tests.support.blocking_facade import blocking_client
+from tests.support.pages import blocks, shown_output, write_library
+from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 

@@ -5,8 +5,8 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.local.conftest import prop
-from tests.unit.support import URL, Server
+from tests.support.definitions import prop
+from tests.support.stand_ins import URL, Server
 
 pytestmark = [pytest.mark.since("1.39"), pytest.mark.not_for("reopened", reason="its transport may be a mock")]
 MILLISECONDS = 1_700_000_000_000

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.servers import wait_until_writable
+from tests.support.servers import wait_until_writable
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 PRIMITIVES = [

@@ -3,44 +3,17 @@
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from uuid import UUID, uuid4
 
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS, IN_PROCESS
-from tests.servers import NEWEST, wait_until_writable
+from tests.support.definitions import ONE, THREE, TWO, classes_like, stored, typed
+from tests.support.local_mode import IN_PROCESS
+from tests.support.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 
-ONE, TWO, THREE = (str(UUID(int=number)) for number in (1, 2, 3))
 OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
-
-
-def typed(**types):
-    return [{"name": name, "dataType": [kind]} for name, kind in types.items()]
-
-
-def stored(client, name, part="properties", tenant=None):
-    return {item["id"]: item.get(part) for item in client.data_object.iterate(name, include=["vector"], tenant=tenant)}
-
-
-def classes_like(client, name):
-    return sorted(item["class"] for item in client.schema.get()["classes"] if item["class"].startswith(name))
-
-
-@pytest.fixture
-def name(client, back_end, request, monkeypatch):
-    """A name for a class. Classes and aliases that start with it are gone after the test."""
-    if request.node.callspec.params["back_end"] in BACK_ENDS:  # only real servers get the wait for writers
-        monkeypatch.setattr("weaviate.migration.class_replacement._WATCH_SECONDS", 0.0)
-    name = f"Test{uuid4().hex}"
-    yield name
-    for item in (client.rest.aliases.get().aliases or ()) if back_end.version >= "1.32" else ():
-        if item.alias.startswith(name):
-            client.rest.aliases.delete(item.alias)
-    for each in classes_like(client, name):
-        client.schema.delete_class(each)
 
 
 def test_what_the_server_can_change_takes_no_copy(client, name):

@@ -18,9 +18,8 @@ from fastapi.testclient import TestClient
 import weaviate
 from examples.search_service import sync
 from examples.search_service.service import DEPTH, app
-from tests.servers import NEWEST
-from tests.unit.cli.conftest import serving
-from tests.unit.support import answer
+from tests.support.servers import NEWEST
+from tests.support.stand_ins import answer, serving
 from weaviate.local import HashingVectorizer, serve
 
 SCHEMA = Path(sync.__file__).with_name("notes.schema.json")

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.local.conftest import prop, uid
-from tests.servers import NEWEST
+from tests.support.definitions import prop, uid
+from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http_without_graphql", NEWEST, reason="the same as other forms")
 GROUP = "group { id count groupedBy { path value } hits { text _additional { id } } }"

@@ -5,7 +5,7 @@ import warnings
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
 from weaviate.local import ProductionWarning
 
 pytestmark = [

@@ -11,9 +11,10 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests.docs.test_examples import ROOT, blocks
-from tests.local.conftest import prop, uid
-from tests.servers import NEWEST
+from tests.support.definitions import prop, uid
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions
 
 GUIDE = ROOT / "docs" / "operations" / "roles-and-users.md"

@@ -8,9 +8,10 @@ from importlib import import_module
 import pytest
 
 from tests.docs import projects
-from tests.docs.test_examples import ROOT, blocks, write_library
 from tests.search import modules
-from tests.servers import NEWEST
+from tests.support.pages import blocks, write_library
+from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.tools
 

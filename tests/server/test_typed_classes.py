@@ -14,9 +14,9 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.local_mode import IN_PROCESS
 from tests.search import modules
-from tests.servers import NEWEST
+from tests.support.local_mode import IN_PROCESS
+from tests.support.servers import NEWEST
 from weaviate.classes import GeoCoordinates, PhoneNumber, require
 
 ROOT = Path(__file__).parents[2]

@@ -3,7 +3,7 @@
 import pytest
 
 import weaviate
-from tests import local_mode
+from tests.support import local_mode
 from weaviate.util import generate_uuid5
 
 STATUS = {"name": "status", "dataType": ["text"], "tokenization": "field"}

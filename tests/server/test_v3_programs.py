@@ -3,8 +3,8 @@
 import pytest
 
 import weaviate
-from tests.docs.test_v3_programs import create_classes, functions
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
+from tests.support.v3_programs import create_classes, functions
 
 
 @pytest.mark.filterwarnings("ignore:Dep002")

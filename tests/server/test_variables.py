@@ -4,7 +4,7 @@ import pytest
 from gql import GraphQLRequest
 from gql.dsl import DSLQuery, DSLSchema, DSLVariableDefinitions, dsl_gql
 
-from tests.local.conftest import prop
+from tests.support.definitions import prop
 
 pytestmark = pytest.mark.not_for("file", "reopened", reason="the same as other forms")
 ANNA = {"path": ["owner"], "operator": "Equal", "valueText": "anna"}

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.shared_work import locked
+from tests.support.shared_work import locked
 
 ROOT = Path(__file__).parents[2]
 PATHS = [str(ROOT), str(ROOT / "generated")]

@@ -7,18 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import architecture
+from tests.support import architecture
+from tests.support.architecture import source_folders
 
 ROOT = Path(__file__).parents[2]
-
-
-def source_folders():
-    generated = {name: ROOT / "generated" / name for name in architecture.GENERATED}
-    return {
-        "weaviate": ROOT / "weaviate",
-        **generated,
-        "weaviate_codegen": ROOT / "codegen" / "weaviate_codegen",
-    }
 
 
 def test_the_map_of_the_code_has_every_folder_of_tests():

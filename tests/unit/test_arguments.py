@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.unit.support import UUID as ID
+from tests.support.stand_ins import UUID as ID
 from weaviate._core.arguments import (
     CLASS_NAME,
     PRIMITIVE_TYPES,

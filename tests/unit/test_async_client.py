@@ -18,8 +18,8 @@ import pytest
 import trio
 
 import weaviate
+from tests.support.loopback import Loopback, respond, silence
 from tests.unit.connect.login_world import WEAVIATE, World
-from tests.unit.connect.loopback import Loopback, respond, silence
 from tests.unit.connect.transports import parser  # noqa: F401 - a fixture
 from weaviate.exceptions import WeaviateBaseError
 

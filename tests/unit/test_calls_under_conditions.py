@@ -19,10 +19,10 @@ import numpy as np
 import pytest
 
 import weaviate
-from tests.blocking_facade import blocking_client
+from tests.support.blocking_facade import blocking_client
+from tests.support.stand_ins import URL
 from tests.unit.conditions.calls import CALLS, VECTOR, Caller, Note, NoteOfTenant
 from tests.unit.conditions.cluster import ALIAS, BEFORE, CLASS, DRAFT, FAULTS, AsyncNode, Node
-from tests.unit.support import URL
 from weaviate.exceptions import WeaviateBaseError
 
 TABLE = """

@@ -15,8 +15,8 @@ import pytest
 import weaviate_graphql.tables
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond
-from tests.unit.support import META, URL, ScriptedTransport, answer, client_of
+from tests.support.loopback import Loopback, respond
+from tests.support.stand_ins import META, URL, ScriptedTransport, answer, client_of
 from weaviate.connect import startup
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateStartUpError
 

@@ -9,7 +9,7 @@ from uuid import UUID
 import pytest
 
 import weaviate
-from tests.unit.support import URL, Clock, answer
+from tests.support.stand_ins import URL, Clock, answer
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateTimeoutError
 from weaviate.local import LocalTransport
 

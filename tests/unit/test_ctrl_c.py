@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 import weaviate
-from tests.unit.cli.conftest import serving
+from tests.support.stand_ins import serving
 from weaviate.cli.command_line import main
 from weaviate.local.server import Server
 

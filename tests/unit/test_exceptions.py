@@ -7,7 +7,7 @@ from dataclasses import replace
 import httpx
 import pytest
 
-from tests.unit.support import answer
+from tests.support.stand_ins import answer
 from weaviate import exceptions
 from weaviate.batch.results import FailedItem
 from weaviate.exceptions import (

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from tests.unit.search.support import reply_with
-from tests.unit.support import URL, answer
+from tests.support.messages import reply_with
+from tests.support.stand_ins import URL, answer
 from weaviate.connect.flow import drive
 from weaviate.connect.protobuf import decode
 from weaviate.connect.transport import Request

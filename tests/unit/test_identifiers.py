@@ -7,7 +7,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from tests.unit.support import UUID, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import UUID, ScriptedTransport, answer, connection_over
 from weaviate.backup import Backup
 from weaviate.cluster import Cluster
 from weaviate.contextionary import Contextionary

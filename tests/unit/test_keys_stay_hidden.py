@@ -8,8 +8,8 @@ import pytest
 from weaviate_codegen import cli
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond
-from tests.unit.support import UUID, client_by
+from tests.support.loopback import Loopback, respond
+from tests.support.stand_ins import UUID, client_by
 from weaviate.cli.command_line import main
 
 

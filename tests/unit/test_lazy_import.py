@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests import first_calls
+from tests.programs import first_calls
 
 HEAVY = (
     "httpcore2",
@@ -69,7 +69,7 @@ def test_the_client_loads_no_http_library_before_it_has_a_server():
 
 @pytest.mark.tools
 def test_a_client_over_http_loads_its_engine_alone():
-    from tests.unit.connect.loopback import Loopback, respond
+    from tests.support.loopback import Loopback, respond
 
     with Loopback(respond(b'{"version":"1.39.0"}')) as server:
         found = loaded(f"import weaviate; weaviate.Client({server.url!r}, weaviate.AuthApiKey('k')).close()")

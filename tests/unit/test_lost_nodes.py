@@ -3,10 +3,10 @@
 import pytest
 
 import weaviate
-from tests.blocking_facade import blocking_client
+from tests.support.blocking_facade import blocking_client
+from tests.support.stand_ins import URL, Clock, answer
 from tests.unit.conditions.calls import FIRST, TIDES, Note, NoteOfTenant
 from tests.unit.conditions.cluster import ALIAS, BEFORE, CLASS, ONE, TWO, Asked, AsyncNode, Node
-from tests.unit.support import URL, Clock, answer
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateTimeoutError
 

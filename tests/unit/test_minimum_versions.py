@@ -4,7 +4,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import META, URL
+from tests.support.stand_ins import META, URL
 from weaviate.exceptions import ServerTooOldError, UnexpectedStatusCodeException
 from weaviate.rbac import Permissions
 

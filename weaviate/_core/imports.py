@@ -2,7 +2,7 @@
 
 Several threads may start a lazy import at the same time. Python locks each module while it loads. If two threads take
 these locks in opposite order, one gets an `ImportError` or a partly initialized module. `import a.b` locks `a.b` before
-`a`, so two rules keep one order, and `tests/architecture.py` checks them:
+`a`, so two rules keep one order, and `tests/support/architecture.py` checks them:
 
 * No `__init__.py` of ours imports a module of its own folder while it loads. It uses `lazy_names`.
 * Another project's package is imported before its modules: `graphql` before `graphql.language`.

@@ -3,7 +3,7 @@
 import httpx
 import pytest
 
-from tests.unit.support import Clock, ScriptedTransport, answer, client_of, connection_over
+from tests.support.stand_ins import Clock, ScriptedTransport, answer, client_of, connection_over
 from weaviate.backup import Backup
 from weaviate.exceptions import (
     BackupFailedException,

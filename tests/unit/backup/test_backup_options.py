@@ -5,7 +5,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 
 
 def test_a_backup_and_a_restore_are_canceled_in_their_location():

@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
+import time
 from collections import Counter, deque
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs, urlsplit
 
-from tests.unit.search.support import reply_with
-from tests.unit.support import Clock, connection_over
+from tests.support.messages import reply_with
+from tests.support.stand_ins import URL, Clock, connection_over
+from weaviate.aio.batch import AsyncBatch
 from weaviate.batch import Batch
 from weaviate.batch.payloads import item_of
+from weaviate.config import Retry
 from weaviate.connect import Response
+from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.protobuf import decode, encode
-from weaviate.connect.transport import connection_error
+from weaviate.connect.retry import RetryPolicy
+from weaviate.connect.transport import Timeouts, connection_error
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError, item_error
 
 if TYPE_CHECKING:
@@ -195,3 +202,46 @@ def _fail(fault: str) -> Response:
     status = int(fault.split()[0])
     headers = {"retry-after": "7"} if status in {429, 503} else {}
     return Response(status, headers, b"<html>" if "html" in fault else b"{}")
+
+
+class AsyncServer:
+    """A transport over a `FaultServer`, which finishes requests also if the client does not wait for them.
+
+    Each request takes `turns()` turns of the event loop, before and after the server handles it.
+    """
+
+    def __init__(self, *plan, turns=lambda: 0):
+        self.faults, self.turns = FaultServer(*plan), turns
+        self.requests, self.current, self.most = [], 0, 0
+        self.may_answer = None
+
+    async def send(self, request, deadline):
+        self.requests.append(asyncio.ensure_future(self.handle(request, deadline)))
+        return await asyncio.shield(self.requests[-1])
+
+    async def handle(self, request, deadline):
+        self.current += 1
+        self.most = max(self.most, self.current)
+        try:
+            for _ in range(self.turns()):
+                await asyncio.sleep(0)
+            if self.may_answer:
+                await self.may_answer.wait()
+            return self.faults.send(request, deadline)
+        finally:
+            for _ in range(self.turns()):
+                await asyncio.sleep(0)
+            self.current -= 1
+
+    async def close(self):
+        await asyncio.gather(*self.requests, return_exceptions=True)
+
+
+def async_batch_on(server, *, use_messages=False, clock=time.monotonic, **settings):
+    retry = RetryPolicy(Retry(base=1e-9, cap=1e-9))
+    connection = AsyncConnection(url=ServerUrl.parse(URL), timeouts=Timeouts(2, 5), retry=retry)
+    connection.clock = clock
+    connection.open(server)
+    connection.server_version = "1.39.0"
+    connection.apis.has_messages = use_messages
+    return AsyncBatch(connection).configure(**{"dynamic": False, "callback": None} | settings)

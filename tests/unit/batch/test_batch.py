@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
+from tests.support.stand_ins import Clock, ScriptedTransport, answer
 from tests.unit.batch.fault_server import FAULTS, LOST, FaultServer, batch_on
-from tests.unit.support import Clock, ScriptedTransport, answer
 from weaviate import ConsistencyLevel
 from weaviate.config import Retry
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateBaseError

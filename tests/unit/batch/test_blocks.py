@@ -12,9 +12,8 @@ from contextlib import ExitStack, contextmanager, suppress
 import pytest
 
 import weaviate
-from tests.unit.batch import test_tasks
-from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.support import connection_over
+from tests.support.stand_ins import connection_over
+from tests.unit.batch.fault_server import AsyncServer, FaultServer, async_batch_on, batch_on
 from weaviate.batch import Batch
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
@@ -406,7 +405,7 @@ def test_an_object_without_a_uuid_is_known_again_by_its_content(use_messages):
 
 
 def test_tasks_get_their_own_failures_and_those_of_the_tasks_that_they_start():
-    batch = test_tasks.batch_on(test_tasks.Server(turns=lambda: 2), raise_on_error=True)
+    batch = async_batch_on(AsyncServer(turns=lambda: 2), raise_on_error=True)
 
     async def request(number):
         with suppress(BatchError):
@@ -428,7 +427,7 @@ def test_tasks_get_their_own_failures_and_those_of_the_tasks_that_they_start():
 
 @quiet
 def test_a_request_does_not_see_what_the_one_before_it_has_not_read():
-    batch = test_tasks.batch_on(test_tasks.Server())
+    batch = async_batch_on(AsyncServer())
 
     async def request(class_name):
         async with batch:
@@ -441,7 +440,7 @@ def test_a_request_does_not_see_what_the_one_before_it_has_not_read():
 
 
 def test_tasks_inherit_the_settings_of_the_task_that_starts_them():
-    batch = test_tasks.batch_on(test_tasks.Server())
+    batch = async_batch_on(AsyncServer())
 
     async def work():
         async with batch:
@@ -457,8 +456,8 @@ def test_tasks_inherit_the_settings_of_the_task_that_starts_them():
 
 
 def test_a_cancelled_block_gives_up_only_its_own_items():
-    server = test_tasks.Server()
-    batch = test_tasks.batch_on(server)
+    server = AsyncServer()
+    batch = async_batch_on(server)
 
     async def request(name, added, go_on):
         async with batch:

@@ -6,8 +6,8 @@ import threading
 
 import pytest
 
+from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
-from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate import WeaviateErrorRetryConf
 from weaviate.batch.delivery import Delivery
 from weaviate.batch.items import encode_object

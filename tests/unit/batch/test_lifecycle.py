@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.loopback import Loopback, respond, silence
+from tests.support.stand_ins import forks, press_ctrl_c, sends_signals
 from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.connect.loopback import Loopback, respond, silence
-from tests.unit.support import forks, press_ctrl_c, sends_signals
 
 ROOT = Path(__file__).parents[3]
 START = """

@@ -10,8 +10,8 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
+from tests.support.stand_ins import Clock, connection_over
 from tests.unit.batch.fault_server import FAULTS, FaultServer
-from tests.unit.support import Clock, connection_over
 from weaviate.batch.delivery import Delivery
 from weaviate.batch.items import State, encode_object, encode_reference
 from weaviate.batch.queue import ItemQueue

@@ -8,8 +8,8 @@ import typing
 import numpy as np
 import pytest
 
-from tests.unit.search.support import reply_with
-from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
+from tests.support.messages import reply_with
+from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from weaviate import Retry, Shard
 from weaviate.batch import Batch
 from weaviate.connect.protobuf import decode

@@ -10,17 +10,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.unit.search.support import given as without_defaults
-from tests.unit.search.support import reply_with
-from tests.unit.support import ScriptedTransport, answer, connection_over
-from weaviate.batch import Batch
-from weaviate.config import Retry
+from tests.support.messages import STORED, batch_and_server, objects_of, reply_with
+from tests.support.messages import given as without_defaults
+from tests.support.stand_ins import answer
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnauthorizedException, UnexpectedStatusCodeException
 
 IDS = [f"00000000-0000-0000-0000-00000000000{digit}" for digit in range(4)]
 MESSAGES, REST = "/v1/grpc-web/weaviate.v1.Weaviate/BatchObjects", "/v1/batch/objects"
-STORED = reply_with("BatchObjectsReply", {"took": 0.1})
 REFUSED = answer(500, {"code": "unknown", "message": "tenant missing"})
 
 
@@ -29,21 +26,9 @@ def rest_results(request):
     return answer(200, [{**item, "result": {"status": "SUCCESS"}} for item in objects])
 
 
-def batch_and_server(*script, version="1.39.0", **settings):
-    server = ScriptedTransport(script)
-    connection = connection_over(server, retry=Retry())
-    connection.server_version = version
-    batch = Batch(connection)
-    return batch.configure(**{"dynamic": False, "callback": None} | settings), server
-
-
 def add(batch, *ids, **arguments):
     for id in ids:
         batch.add_data_object({"n": 1}, "Article", id, **arguments)
-
-
-def objects_of(server):
-    return decode("BatchObjectsRequest", server.requests[0].content)["objects"]
 
 
 def paths(server):

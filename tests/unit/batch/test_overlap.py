@@ -6,7 +6,7 @@ import orjson
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond
+from tests.support.loopback import Loopback, respond
 
 
 def storing(before_each):

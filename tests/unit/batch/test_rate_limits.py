@@ -4,8 +4,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from tests.support.stand_ins import Clock
 from tests.unit.batch.fault_server import FaultServer, _result, batch_on
-from tests.unit.support import Clock
 from weaviate import WeaviateErrorRetryConf
 from weaviate.config import Retry
 

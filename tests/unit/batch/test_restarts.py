@@ -4,8 +4,8 @@ import pickle
 
 import pytest
 
+from tests.support.stand_ins import Clock
 from tests.unit.batch.fault_server import FaultServer, _fail, batch_on
-from tests.unit.support import Clock
 from weaviate.config import Retry
 from weaviate.exceptions import WeaviateBaseError, WeaviateTimeoutError
 

@@ -16,7 +16,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import URL
+from tests.support.stand_ins import URL
 from weaviate import AuthApiKey, Config
 from weaviate.config import Retry
 

@@ -4,8 +4,8 @@ import threading
 
 import pytest
 
+from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate import ConsistencyLevel, WeaviateErrorRetryConf
 from weaviate.batch import Batch
 from weaviate.batch.sizing import MAX_DYNAMIC_SIZE

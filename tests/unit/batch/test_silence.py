@@ -4,8 +4,8 @@ from uuid import UUID
 
 import pytest
 
+from tests.support.stand_ins import answer
 from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.support import answer
 from weaviate import Retry, WeaviateErrorRetryConf
 
 IDS = [str(UUID(int=number)) for number in range(3000)]

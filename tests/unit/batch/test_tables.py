@@ -17,8 +17,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tests.support.messages import STORED, batch_and_server, objects_of
 from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.batch.test_messages import STORED, batch_and_server, objects_of
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.filterwarnings("ignore:The property .* has the integer")

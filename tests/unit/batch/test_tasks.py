@@ -4,21 +4,13 @@ import asyncio
 import gc
 import itertools
 import random
-import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 
 import pytest
 
-from tests.unit.batch.fault_server import FaultServer
-from tests.unit.support import URL
-from weaviate.aio.batch import AsyncBatch
-from weaviate.config import Retry
-from weaviate.connect.connection import AsyncConnection
-from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.transport import Timeouts
+from tests.unit.batch.fault_server import AsyncServer, async_batch_on
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.util import generate_uuid5
 
@@ -31,49 +23,6 @@ def _collect_abandoned_tasks():
     """asyncio logs a pending task when it is collected, which must not happen in a later test of the log."""
     yield
     gc.collect()
-
-
-class Server:
-    """A transport over a `FaultServer`, which finishes requests also if the client does not wait for them.
-
-    Each request takes `turns()` turns of the event loop, before and after the server handles it.
-    """
-
-    def __init__(self, *plan, turns=lambda: 0):
-        self.faults, self.turns = FaultServer(*plan), turns
-        self.requests, self.current, self.most = [], 0, 0
-        self.may_answer = None
-
-    async def send(self, request, deadline):
-        self.requests.append(asyncio.ensure_future(self.handle(request, deadline)))
-        return await asyncio.shield(self.requests[-1])
-
-    async def handle(self, request, deadline):
-        self.current += 1
-        self.most = max(self.most, self.current)
-        try:
-            for _ in range(self.turns()):
-                await asyncio.sleep(0)
-            if self.may_answer:
-                await self.may_answer.wait()
-            return self.faults.send(request, deadline)
-        finally:
-            for _ in range(self.turns()):
-                await asyncio.sleep(0)
-            self.current -= 1
-
-    async def close(self):
-        await asyncio.gather(*self.requests, return_exceptions=True)
-
-
-def batch_on(server, *, use_messages=False, clock=time.monotonic, **settings):
-    retry = RetryPolicy(Retry(base=1e-9, cap=1e-9))
-    connection = AsyncConnection(url=ServerUrl.parse(URL), timeouts=Timeouts(2, 5), retry=retry)
-    connection.clock = clock
-    connection.open(server)
-    connection.server_version = "1.39.0"
-    connection.apis.has_messages = use_messages
-    return AsyncBatch(connection).configure(**{"dynamic": False, "callback": None} | settings)
 
 
 @asynccontextmanager
@@ -96,10 +45,10 @@ async def add(batch, count):
 
 
 def test_requests_are_sent_while_others_are_added():
-    server = Server(turns=lambda: 3)
+    server = AsyncServer(turns=lambda: 3)
 
     async def main():
-        async with batch_on(server, batch_size=5, num_workers=3) as batch:
+        async with async_batch_on(server, batch_size=5, num_workers=3) as batch:
             await add(batch, 100)
         return batch
 
@@ -110,7 +59,7 @@ def test_requests_are_sent_while_others_are_added():
 
 
 def test_a_task_that_only_adds_lets_others_run_again_and_again():
-    batch = batch_on(Server(), batch_size=None, clock=itertools.count(step=0.001).__next__)
+    batch = async_batch_on(AsyncServer(), batch_size=None, clock=itertools.count(step=0.001).__next__)
 
     async def main():
         adding, seen = asyncio.create_task(add(batch, 100)), set()
@@ -124,11 +73,11 @@ def test_a_task_that_only_adds_lets_others_run_again_and_again():
 
 
 def test_a_flush_without_time_counts_queued_and_unanswered_items():
-    server = Server()
+    server = AsyncServer()
 
     async def main():
         server.may_answer = asyncio.Event()
-        batch = batch_on(server, batch_size=3)
+        batch = async_batch_on(server, batch_size=3)
         await add(batch, 5)
         counts, left = batch.snapshot(), await batch.flush(timeout=0)
         server.may_answer.set()
@@ -138,11 +87,11 @@ def test_a_flush_without_time_counts_queued_and_unanswered_items():
 
 
 def test_tasks_that_add_wait_for_a_slow_server():
-    server = Server()
+    server = AsyncServer()
 
     async def main():
         server.may_answer = asyncio.Event()
-        batch = batch_on(server, batch_size=5, num_workers=2)
+        batch = async_batch_on(server, batch_size=5, num_workers=2)
         tasks = [asyncio.create_task(add(batch, 50)) for _ in range(4)]
         await asyncio.wait(tasks, timeout=0.02)
         waiting = batch.snapshot()
@@ -159,7 +108,7 @@ def test_tasks_that_add_wait_for_a_slow_server():
 
 def test_adding_lets_other_tasks_run():
     async def main():
-        batch = batch_on(Server(), batch_size=10**6)
+        batch = async_batch_on(AsyncServer(), batch_size=10**6)
         adding = asyncio.create_task(add(batch, 10**6))
         await asyncio.sleep(0)
         await asyncio.sleep(0)
@@ -172,11 +121,11 @@ def test_adding_lets_other_tasks_run():
 
 
 def test_an_object_whose_call_was_cancelled_is_not_added():
-    server = Server()
+    server = AsyncServer()
 
     async def main():
         server.may_answer = asyncio.Event()
-        batch = batch_on(server, batch_size=1)
+        batch = async_batch_on(server, batch_size=1)
         ids = await add(batch, 2)
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(batch.add_data_object({}, "Article", ID), 0.01)
@@ -199,8 +148,8 @@ def test_whenever_tasks_are_cancelled_every_item_is_stored_or_reported():
 
 async def cancel_at_random(seed, numbers):
     plan = numbers.choices(["", *FAULTS], [20] + [1] * len(FAULTS), k=30)
-    server = Server(*plan, turns=lambda: numbers.randrange(4))
-    batch = batch_on(server, batch_size=3, num_workers=numbers.randint(1, 3), use_messages=seed % 2 == 0)
+    server = AsyncServer(*plan, turns=lambda: numbers.randrange(4))
+    batch = async_batch_on(server, batch_size=3, num_workers=numbers.randint(1, 3), use_messages=seed % 2 == 0)
     added, tasks = [], []
 
     async def work(name):
@@ -235,11 +184,11 @@ async def cancel_at_random(seed, numbers):
 
 
 def test_a_timeout_ends_the_block_at_once_with_an_account():
-    server = Server()
+    server = AsyncServer()
 
     async def main():
         server.may_answer = asyncio.Event()
-        batch = batch_on(server, batch_size=2)
+        batch = async_batch_on(server, batch_size=2)
         with pytest.raises(TimeoutError):
             async with timeout_after_turns(), batch:
                 await add(batch, 100)
@@ -256,10 +205,10 @@ def test_a_timeout_ends_the_block_at_once_with_an_account():
 
 
 def test_a_cancelled_block_sends_nothing_more():
-    server = Server()
+    server = AsyncServer()
 
     async def main():
-        batch = batch_on(server)
+        batch = async_batch_on(server)
         with pytest.raises(TimeoutError):
             async with timeout_after_turns(), batch:
                 await add(batch, 3)
@@ -272,7 +221,7 @@ def test_a_cancelled_block_sends_nothing_more():
 
 
 def test_a_timeout_ends_an_import_with_its_result():
-    server = Server()
+    server = AsyncServer()
 
     async def rows():
         for number in range(100):
@@ -281,7 +230,7 @@ def test_a_timeout_ends_an_import_with_its_result():
     async def main():
         server.may_answer = asyncio.Event()
         async with timeout_after_turns():
-            await batch_on(server, batch_size=2).import_objects(rows(), "Article")
+            await async_batch_on(server, batch_size=2).import_objects(rows(), "Article")
 
     with pytest.raises(TimeoutError) as caught:
         asyncio.run(main())
@@ -293,7 +242,7 @@ def test_a_timeout_ends_an_import_with_its_result():
 
 def test_requests_that_fail_are_reported_as_by_the_blocking_batch():
     async def main():
-        batch = batch_on(Server("422", "", "422"), batch_size=2)
+        batch = async_batch_on(AsyncServer("422", "", "422"), batch_size=2)
         lost = await add(batch, 2)
         while batch.snapshot().failed < 2:
             await asyncio.sleep(0)
@@ -313,7 +262,7 @@ def test_requests_that_fail_are_reported_as_by_the_blocking_batch():
 
 @pytest.mark.parametrize("workers", [1, 3])
 def test_a_callback_may_be_a_coroutine_that_uses_the_batch(workers):
-    more, server = [1], Server()
+    more, server = [1], AsyncServer()
 
     async def callback(results):
         if more:
@@ -327,7 +276,7 @@ def test_a_callback_may_be_a_coroutine_that_uses_the_batch(workers):
         async with batch:
             await batch.add_data_object({"n": 0}, "Article", ID)
 
-    batch = batch_on(server, batch_size=1, num_workers=workers, callback=callback)
+    batch = async_batch_on(server, batch_size=1, num_workers=workers, callback=callback)
     with pytest.raises(ZeroDivisionError):
         asyncio.run(main())
 
@@ -337,7 +286,7 @@ def test_a_callback_may_be_a_coroutine_that_uses_the_batch(workers):
 
 def test_sending_by_hand():
     async def main():
-        batch = batch_on(Server("reset stored"), batch_size=None)
+        batch = async_batch_on(AsyncServer("reset stored"), batch_size=None)
         ids = await add(batch, 3)
         with pytest.warns(DeprecationWarning, match="Dep002"):
             results = await batch.create_objects()
@@ -352,8 +301,8 @@ def test_sending_by_hand():
 
 
 def test_what_one_event_loop_leaves_is_sent_by_the_next():
-    server = Server()
-    batch = batch_on(server, batch_size=3)
+    server = AsyncServer()
+    batch = async_batch_on(server, batch_size=3)
 
     async def leave():
         server.may_answer = asyncio.Event()
@@ -371,8 +320,8 @@ def test_what_one_event_loop_leaves_is_sent_by_the_next():
 
 
 def test_several_event_loops_share_a_batch():
-    server = Server(turns=lambda: 2)
-    batch = batch_on(server, batch_size=7, num_workers=2)
+    server = AsyncServer(turns=lambda: 2)
+    batch = async_batch_on(server, batch_size=7, num_workers=2)
 
     async def work():
         ids = await add(batch, 200)

@@ -9,8 +9,8 @@ from contextlib import suppress
 
 import pytest
 
+from tests.support.stand_ins import connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
-from tests.unit.support import connection_over
 from weaviate.batch import Batch
 from weaviate.connect import Response
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException

@@ -13,8 +13,8 @@ import pydantic
 import pytest
 
 import weaviate
+from tests.support.stand_ins import META, URL, answer
 from tests.typing.typed_library import Article
-from tests.unit.support import META, URL, answer
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.local import HashingVectorizer, LocalTransport
 

@@ -3,8 +3,8 @@
 import pytest
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Journal
-from tests.unit.support import UUID
 
 REFUSAL = "belongs to the tenant 'anna', the call is for 'ben'"
 READS = {

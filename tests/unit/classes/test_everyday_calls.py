@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Author, Category, Journal, verify
-from tests.unit.support import UUID
 from weaviate.classes import AsyncTypedGet, TypedGet, all_of, any_of
 from weaviate.exceptions import QueryValueError
 from weaviate.local import HashingVectorizer

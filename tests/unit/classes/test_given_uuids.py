@@ -12,8 +12,8 @@ import pydantic
 import pytest
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Author, Category, Journal
-from tests.unit.support import UUID
 from weaviate import classes as wv
 
 SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"

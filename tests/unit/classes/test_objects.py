@@ -11,6 +11,7 @@ import pytest
 
 import weaviate
 import weaviate.classes as wv
+from tests.support.stand_ins import UUID, client_of
 from tests.typing.typed_library import (
     Article,
     ArticleChapters,
@@ -20,7 +21,6 @@ from tests.typing.typed_library import (
     Journal,
     verify,
 )
-from tests.unit.support import UUID, client_of
 from weaviate.classes import GeoCoordinates, PhoneNumber
 from weaviate.classes.record import from_stored, payload_of
 

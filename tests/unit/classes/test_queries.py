@@ -11,6 +11,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.stand_ins import UUID, client_of
 from tests.typing.typed_library import (
     Article,
     ArticleDetails,
@@ -20,7 +21,6 @@ from tests.typing.typed_library import (
     Category,
     Journal,
 )
-from tests.unit.support import UUID, client_of
 from weaviate.classes.record import from_row
 from weaviate.exceptions import QueryAttributeError, QueryTypeError, QueryValueError, WeaviateGraphQLError
 

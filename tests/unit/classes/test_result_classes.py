@@ -11,8 +11,8 @@ import pytest
 from pydantic import BaseModel, Field, HttpUrl, TypeAdapter, create_model
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author, Category
-from tests.unit.support import UUID
 from weaviate.classes import pick, require
 from weaviate.exceptions import QueryTypeError, ResultValueError
 

@@ -16,8 +16,8 @@ import pytest
 from typing_extensions import TypedDict
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleDetails, Author
-from tests.unit.support import UUID
 from weaviate.classes import GeoCoordinates
 from weaviate.exceptions import QueryTypeError, ResultValueError
 

@@ -16,8 +16,8 @@ import pytest
 import typing_extensions
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author
-from tests.unit.support import UUID
 from weaviate.classes import GeoCoordinates, pick, require
 from weaviate.exceptions import QueryTypeError, ResultValueError
 

@@ -11,8 +11,8 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, verify
-from tests.unit.support import UUID
 
 SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 

@@ -5,8 +5,8 @@ import copy
 import httpx
 import pytest
 
+from tests.support.stand_ins import UUID, Clock, ScriptedTransport, answer, client_of, connection_over
 from tests.typing.typed_library import Article
-from tests.unit.support import UUID, Clock, ScriptedTransport, answer, client_of, connection_over
 from weaviate.classification import Classification
 from weaviate.exceptions import (
     QueryKeyError,

@@ -8,7 +8,7 @@ from textwrap import dedent
 import pytest
 
 import weaviate
-from tests import local_mode
+from tests.support import local_mode
 from tests.unit.cli.check_programs import MISTAKES, RIGHT_PROGRAMS
 
 TYPES = {"title": "text", "year": "int", "published": "date", "author": "Author"}

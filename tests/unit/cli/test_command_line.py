@@ -12,10 +12,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests import local_mode
-from tests.unit.connect.loopback import Loopback, respond
-
-from .conftest import Command, Finished
+from tests.support import local_mode
+from tests.support.loopback import Loopback, respond
+from tests.unit.cli.commands import Command, Finished
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -11,14 +11,13 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests import copied_library
-from tests.copied_library import UUIDS
-from tests.unit.migration.test_interruptions import Crash, OldServer
-from tests.unit.support import URL, Clock, ScriptedTransport, answer
+from tests.support import copied_library
+from tests.support.copied_library import UUIDS
+from tests.support.migrations import Crash, OldServer
+from tests.support.stand_ins import URL, Clock, ScriptedTransport, answer, serving
+from tests.unit.cli.commands import Command
 from weaviate.local import HashingVectorizer
 from weaviate.local.server import Server
-
-from .conftest import Command, serving
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -18,12 +18,11 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests import copied_library, local_mode
-from tests.copied_library import UUIDS
-from tests.unit.support import sends_signals
+from tests.support import copied_library, local_mode
+from tests.support.copied_library import UUIDS
+from tests.support.stand_ins import sends_signals, serving
+from tests.unit.cli.commands import Command
 from weaviate.local.server import Server
-
-from .conftest import Command, serving
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

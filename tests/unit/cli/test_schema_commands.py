@@ -9,11 +9,9 @@ import pytest
 from weaviate_codegen.cli import main as generate
 
 import weaviate
-from tests.unit.support import answer
+from tests.support.stand_ins import answer, serving
 from weaviate.local import serve
 from weaviate.local.server import Server
-
-from .conftest import serving
 
 LIBRARY = Path(__file__).parents[3] / "examples" / "typed_library"
 ARGUMENTS = ("wanted.json", "--url", "a.db", "--rename", "Article.count=words", "--drop", "Article.title")

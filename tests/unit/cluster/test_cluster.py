@@ -3,7 +3,7 @@
 import httpx
 import pytest
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import EmptyResponseException, ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 
 NODES = [{"name": "node1", "status": "HEALTHY", "shards": None, "somethingNew": 1}]

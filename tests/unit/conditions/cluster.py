@@ -11,7 +11,7 @@ from typing import NamedTuple
 from urllib.parse import parse_qsl
 from uuid import UUID
 
-from tests.unit.support import answer
+from tests.support.stand_ins import answer
 from weaviate.connect import Response
 from weaviate.connect.protobuf import decode, encode
 from weaviate.exceptions import WeaviateConnectionError

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import httpx
 
 import weaviate
-from tests.unit.support import META, Clock
+from tests.support.stand_ins import META, Clock
 from weaviate.connect import oidc
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive

@@ -8,8 +8,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond
-from tests.unit.support import META, URL, UUID, Clock, ScriptedTransport, answer, client_of, connection_over
+from tests.support.loopback import Loopback, respond
+from tests.support.stand_ins import META, URL, UUID, Clock, ScriptedTransport, answer, client_of, connection_over
 from weaviate.config import Retry
 from weaviate.connect import Connection, Deadline, Request
 from weaviate.connect.encoding import ServerUrl

@@ -24,7 +24,7 @@ import weaviate_rest.api
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.unit.support import UUID
+from tests.support.stand_ins import UUID
 from weaviate.connect.encoding import (
     ServerUrl,
     check_call_path,

@@ -6,7 +6,7 @@ import pytest
 import weaviate_rest.models as models
 from weaviate_rest import Operation
 
-from tests.unit.support import UUID, Clock, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import UUID, Clock, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause, drive, drive_async, intercept, respond

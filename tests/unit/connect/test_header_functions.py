@@ -14,8 +14,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.blocking_facade import blocking_client
-from tests.unit.support import META, URL, client_by, client_of
+from tests.support.blocking_facade import blocking_client
+from tests.support.stand_ins import META, URL, client_by, client_of
 from weaviate import AuthApiKey, AuthBearerToken, Config
 from weaviate.config import Retry
 from weaviate.exceptions import AuthenticationFailedException, UnauthorizedException, WeaviateConnectionError

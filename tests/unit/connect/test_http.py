@@ -19,9 +19,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.connect.loopback import Loopback, drip, raw, reset, respond, silence
+from tests.support.loopback import Loopback, drip, raw, reset, respond, silence
+from tests.support.stand_ins import sends_signals
 from tests.unit.connect.transports import blocking
-from tests.unit.support import sends_signals
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl

@@ -6,8 +6,8 @@ import re
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond, silence
-from tests.unit.support import client_of
+from tests.support.loopback import Loopback, respond, silence
+from tests.support.stand_ins import client_of
 from weaviate.connect.json_source import json_object
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 

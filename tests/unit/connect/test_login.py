@@ -9,6 +9,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.stand_ins import Clock, ScriptedTransport, answer
 from tests.unit.connect.login_world import (
     CONFIGURATION,
     HREF,
@@ -19,7 +20,6 @@ from tests.unit.connect.login_world import (
     failing,
     status,
 )
-from tests.unit.support import Clock, ScriptedTransport, answer
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive

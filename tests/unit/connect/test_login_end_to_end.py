@@ -13,7 +13,7 @@ from urllib.parse import parse_qs
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, respond
+from tests.support.loopback import Loopback, respond
 from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.exceptions import AuthenticationFailedException, WeaviateConnectionError
 

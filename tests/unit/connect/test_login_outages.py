@@ -6,8 +6,8 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.stand_ins import Clock
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, World, status
-from tests.unit.support import Clock
 from weaviate.exceptions import AuthenticationFailedException, UnauthorizedException
 from weaviate.local.server import Server
 

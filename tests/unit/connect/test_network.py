@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.connect.loopback import Loopback, respond
+from tests.support.loopback import Loopback, respond
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl

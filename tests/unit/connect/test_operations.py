@@ -14,7 +14,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from weaviate_rest.models import Meta, Object, Schema
 
-from tests.unit.support import UUID, ScriptedTransport, answer, client_of, connection_over
+from tests.support.stand_ins import UUID, ScriptedTransport, answer, client_of, connection_over
 from weaviate.connect import operations
 from weaviate.connect.connection import RestTransport
 from weaviate.connect.operations import decode, decode_list, decode_object, expect, expect_success

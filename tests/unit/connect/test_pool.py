@@ -17,7 +17,7 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback, raw, reset, respond, silence
+from tests.support.loopback import Loopback, raw, reset, respond, silence
 from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport

@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import ScriptedTransport, answer, connection_over
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError
 

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.unit.support import Clock, answer
+from tests.support.stand_ins import Clock, answer
 from weaviate.config import Retry
 from weaviate.connect import Deadline, Request
 from weaviate.connect.retry import RetryBudget, RetryPolicy, parse_retry_after, will_pass

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.unit.connect.loopback import Loopback
-from tests.unit.support import META, URL, Clock, ScriptedTransport, answer, connection_over
+from tests.support.loopback import Loopback
+from tests.support.stand_ins import META, URL, Clock, ScriptedTransport, answer, connection_over
 from weaviate.connect import Deadline, startup
 from weaviate.connect.connection import check_startup_period
 from weaviate.connect.startup import READY

@@ -13,8 +13,8 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, Login, World, failing, status
-from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.config import Retry
 from weaviate.connect.identity_provider import IdentityProvider

@@ -14,7 +14,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
 import weaviate
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 
 EXPORTER = InMemorySpanExporter()
 ADDRESS = {"db.system.name": "weaviate", "server.address": "local"}

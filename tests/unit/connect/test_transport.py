@@ -6,7 +6,7 @@ import sys
 import pytest
 import requests
 
-from tests.unit.support import Clock
+from tests.support.stand_ins import Clock
 from weaviate.batch.results import ImportResult
 from weaviate.connect import Deadline, Request, Response, Transport
 from weaviate.connect.http import HttpTransport

@@ -7,7 +7,7 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.unit.support import URL, Clock, client_of
+from tests.support.stand_ins import URL, Clock, client_of
 from weaviate.connect import Deadline, Request
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.user_transport import AsyncUserTransport, UserTransport

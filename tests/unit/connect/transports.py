@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tests.unit.connect.loopback import Loopback
+from tests.support.loopback import Loopback
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport

@@ -3,7 +3,7 @@
 import httpx
 import pytest
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 

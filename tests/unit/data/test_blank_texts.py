@@ -9,9 +9,9 @@ import pandas as pd
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import URL
 from tests.typing.typed_library import Article
-from tests.unit.support import URL
 from weaviate.connect import Response
 from weaviate.local import LocalTransport, ProductionWarning
 

@@ -16,7 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests.unit.support import forks
+from tests.support.stand_ins import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local import LocalTransport
 

@@ -6,7 +6,7 @@ import uuid
 import httpx
 import pytest
 
-from tests.unit.support import UUID, client_by, client_of
+from tests.support.stand_ins import UUID, client_by, client_of
 from weaviate import ConsistencyLevel
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 

@@ -5,7 +5,7 @@ import json
 import numpy as np
 import pytest
 
-from tests.unit.support import ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import ScriptedTransport, answer, connection_over
 from weaviate.batch import Batch
 from weaviate.data import DataObject
 from weaviate.exceptions import UnexpectedStatusCodeException

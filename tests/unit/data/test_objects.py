@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import weaviate
-from tests.unit.support import UUID, client_of
+from tests.support.stand_ins import UUID, client_of
 from weaviate import Config, ConsistencyLevel, Retry
 from weaviate.exceptions import (
     ObjectAlreadyExistsException,

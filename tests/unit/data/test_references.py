@@ -5,7 +5,7 @@ import uuid
 import httpx
 import pytest
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 A, B, C = (f"0000000{number}-1111-4111-8111-000000000001" for number in (1, 2, 3))

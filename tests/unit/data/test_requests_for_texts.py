@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import URL, client_by
+from tests.support.stand_ins import URL, client_by
 from weaviate.local import LocalTransport
 
 A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}

@@ -6,7 +6,7 @@ import uuid
 import numpy
 import pytest
 
-from tests.unit.support import UUID, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import UUID, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.data import DataObject
 from weaviate.exceptions import (

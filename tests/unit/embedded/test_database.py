@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.unit.support import runs_embedded_server
+from tests.support.stand_ins import runs_embedded_server
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 

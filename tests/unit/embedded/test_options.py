@@ -9,8 +9,8 @@ import sys
 import pytest
 
 import weaviate
-from tests.local_mode import VERSION
-from tests.unit.support import runs_embedded_server
+from tests.support.local_mode import VERSION
+from tests.support.stand_ins import runs_embedded_server
 from weaviate.embedded.options import EmbeddedOptions, release_tag
 from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
 

@@ -5,8 +5,7 @@ import pytest
 
 import weaviate
 from tests.typing.typed_library import Article
-from tests.unit.files.conftest import Library
-from tests.unit.files.test_all_sources import CHECKSUM, FORMS, IDS, written
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, Library, written
 from weaviate.util import generate_uuid5
 
 A, B = IDS[:2]

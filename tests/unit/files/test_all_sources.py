@@ -1,60 +1,25 @@
 """One table gives the same objects from every source, and every row is counted."""
 
 import asyncio
-import csv
-import json
 from datetime import UTC, datetime
 from uuid import UUID
 
 import numpy as np
-import openpyxl
 import pandas as pd
-import polars as pl
 import pyarrow as pa
-import pyarrow.parquet as pq
 import pydantic
 import pytest
 from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests.unit.cli.conftest import serving
+from tests.support.stand_ins import serving
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, cell_of, written
 from weaviate.connect.transport import Response
 from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 
-FORMS = ["dicts", "generator", "pandas", "polars", "parquet", "jsonl", "csv", "xlsx"]
 WITH_LISTS = FORMS[:6]
-IDS = [str(UUID(int=number)) for number in range(1, 5)]
-CHECKSUM = "0123456789abcdef0123456789abcdef"
-
-
-def cell_of(value, form):
-    if isinstance(value, datetime):
-        return value.replace(tzinfo=None) if form == "xlsx" else value.isoformat()
-    return json.dumps(value) if isinstance(value, list) else value
-
-
-def written(rows, form, folder):
-    """Return rows with the same keys as a source."""
-    in_memory = {"dicts": list, "generator": iter, "pandas": pd.DataFrame, "polars": pl.DataFrame}
-    if form in in_memory:
-        return in_memory[form](rows)
-    path = folder / f"rows.{form}"
-    table = [list(rows[0]), *([cell_of(value, form) for value in row.values()] for row in rows)]
-    if form == "parquet":
-        pq.write_table(pa.Table.from_pylist(rows), path)
-    elif form == "jsonl":
-        path.write_text("".join(json.dumps(row, default=datetime.isoformat) + "\n" for row in rows))
-    elif form == "csv":
-        with path.open("w", encoding="utf-8", newline="") as file:
-            csv.writer(file).writerows(table)
-    else:
-        book = openpyxl.Workbook()
-        for cells in table:
-            book.active.append(cells)
-        book.save(path)
-    return path
 
 
 TEXTS = st.text('aé字1.,;|"\t\n ', min_size=1, max_size=6) | st.sampled_from(["1.10", "3,4", "NA", "12E3", CHECKSUM])

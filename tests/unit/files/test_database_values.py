@@ -9,7 +9,7 @@ import pyarrow
 import pydantic
 import pytest
 
-from tests.unit.files.test_all_sources import IDS
+from tests.unit.files.inputs import IDS
 
 ROW = {"price": Decimal("19.99"), "rate": Decimal(1) / 3, "sizes": [Decimal("1.5")], "cover": b"\x00\xff"}
 NESTED = {"tax": {"share": Decimal("0.19")}}

@@ -8,7 +8,7 @@ import pytest
 
 import weaviate
 from tests.typing.typed_library import Article, Author
-from tests.unit.files.test_all_sources import CHECKSUM, IDS
+from tests.unit.files.inputs import CHECKSUM, IDS
 from weaviate.util import generate_uuid5
 
 DETECT = {"detect_types": True}

@@ -10,7 +10,7 @@ import pytest
 
 import weaviate
 from tests.typing.typed_library import Article
-from tests.unit.files.test_all_sources import FORMS, IDS, written
+from tests.unit.files.inputs import FORMS, IDS, written
 
 VECTORS = [[0.5, 1.0], [0.25, 2.0], [0.125, 3.0]]
 ROWS = [{"id": uuid, "title": title} for uuid, title in zip(IDS, "abc", strict=False)]

@@ -7,7 +7,7 @@ import polars as pl
 import pytest
 
 import weaviate
-from tests.unit.cli.conftest import serving
+from tests.support.stand_ins import serving
 from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 

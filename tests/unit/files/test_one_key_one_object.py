@@ -6,8 +6,8 @@ import pandas
 import pytest
 
 import weaviate
-from tests.unit.cli.conftest import serving
-from tests.unit.files.test_all_sources import FORMS, IDS, written
+from tests.support.stand_ins import serving
+from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
 from weaviate.local.server import Server
 from weaviate.util import generate_uuid5

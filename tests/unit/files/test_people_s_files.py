@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 
 import weaviate
-from tests.unit.cli.conftest import serving
+from tests.support.stand_ins import serving
 from weaviate.connect.transport import Response
 from weaviate.local.server import Server
 from weaviate.util import generate_uuid5

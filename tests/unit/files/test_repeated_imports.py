@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 import weaviate
-from tests.unit.cli.conftest import serving
-from tests.unit.files.test_all_sources import FORMS, IDS, written
+from tests.support.stand_ins import serving
+from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.local.server import Server

@@ -3,8 +3,7 @@
 import pytest
 
 import weaviate
-from tests.unit.files.conftest import Library
-from tests.unit.files.test_all_sources import IDS
+from tests.unit.files.inputs import IDS, Library
 from weaviate.local import HashingVectorizer
 
 A, B = IDS[:2]

@@ -3,7 +3,7 @@
 import pandas
 import pytest
 
-from tests.unit.files.test_all_sources import IDS, written
+from tests.unit.files.inputs import IDS, written
 from weaviate.util import generate_uuid5
 
 A = IDS[0]

@@ -8,7 +8,7 @@ import pydantic
 import pytest
 
 import weaviate
-from tests.unit.files.test_all_sources import CHECKSUM, FORMS, IDS, written
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, written
 
 A, B = IDS[:2]
 

@@ -1,5 +1,7 @@
 """The meaning of a query's text."""
 
+import re
+
 from graphql import parse
 
 
@@ -21,3 +23,18 @@ def meaning(query: str):
         return result
 
     return normal(parse(query, no_location=True).to_dict())
+
+
+def server_decoded(literal: str) -> str:
+    """Decode a string literal as servers do, which read each escape on its own."""
+    assert literal[0] == literal[-1] == '"'
+    assert not re.search("[\x00-\x08\x0a-\x1f]", literal), "servers refuse raw control characters"
+    simple = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\", "b": "\b", "f": "\f", "/": "/"}
+
+    def unescape(match: re.Match[str]) -> str:
+        if match[1]:
+            char = chr(int(match[1], 16))
+            return "�" if 0xD800 <= ord(char) < 0xE000 else char
+        return simple[match[2]]
+
+    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))", unescape, literal[1:-1], flags=re.DOTALL)

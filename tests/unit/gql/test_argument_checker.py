@@ -7,7 +7,7 @@ import uuid
 import numpy as np
 import pytest
 
-from tests.unit.support import UUID
+from tests.support.stand_ins import UUID
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.get import GetBuilder
 

@@ -10,7 +10,7 @@ import weaviate_graphql.tables
 from graphql import DocumentNode, parse, print_ast
 
 import weaviate
-from tests.unit.support import UUID, ScriptedTransport, answer
+from tests.support.stand_ins import UUID, ScriptedTransport, answer
 from weaviate.exceptions import QueryAttributeError, QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.argument_checker import ArgumentChecker

@@ -1,7 +1,6 @@
 """Printed documents: graphql-core and servers read them as they were built."""
 
 import math
-import re
 
 import pytest
 from graphql import parse, print_ast
@@ -9,6 +8,7 @@ from graphql.language import DocumentNode
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.unit.gql.support import server_decoded
 from weaviate.gql.document import (
     VectorValueNode,
     argument_node,
@@ -50,21 +50,6 @@ def document_of(value) -> DocumentNode:
 
 def as_dict(text: str) -> dict:
     return parse(text, no_location=True).to_dict()
-
-
-def server_decoded(literal: str) -> str:
-    """Decode a string literal as servers do, which read each escape on its own."""
-    assert literal[0] == literal[-1] == '"'
-    assert not re.search("[\x00-\x08\x0a-\x1f]", literal), "servers refuse raw control characters"
-    simple = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\", "b": "\b", "f": "\f", "/": "/"}
-
-    def unescape(match: re.Match[str]) -> str:
-        if match[1]:
-            char = chr(int(match[1], 16))
-            return "�" if 0xD800 <= ord(char) < 0xE000 else char
-        return simple[match[2]]
-
-    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))", unescape, literal[1:-1], flags=re.DOTALL)
 
 
 @given(values)

@@ -10,7 +10,7 @@ from gql.transport.exceptions import TransportQueryError
 from graphql import GraphQLError
 
 import weaviate
-from tests.unit.support import client_by, client_of
+from tests.support.stand_ins import client_by, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException, WeaviateGraphQLError
 
 CLASSES = [

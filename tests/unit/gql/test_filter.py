@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.support.stand_ins import UUID
 from tests.unit.gql.support import meaning
-from tests.unit.support import UUID
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql import filter as clauses
 from weaviate.gql.aggregate import AggregateBuilder

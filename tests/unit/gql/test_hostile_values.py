@@ -5,7 +5,7 @@ from graphql import parse
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.unit.gql.test_document import server_decoded
+from tests.unit.gql.support import server_decoded
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.document import print_node, string_node

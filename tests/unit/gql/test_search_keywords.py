@@ -3,8 +3,8 @@
 import pytest
 
 import weaviate
+from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article
-from tests.unit.support import UUID
 from weaviate.exceptions import QueryAttributeError, QueryTypeError, QueryValueError
 
 BEACON = f"weaviate://localhost/Author/{UUID}"

@@ -9,7 +9,7 @@ from gql import GraphQLRequest
 from graphql import parse, print_ast
 
 import weaviate
-from tests.unit.support import client_by
+from tests.support.stand_ins import client_by
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 import weaviate
-from tests.unit.support import answer
+from tests.support.stand_ins import answer
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.local import LocalTransport
 

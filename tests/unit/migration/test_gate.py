@@ -8,46 +8,25 @@ from pathlib import Path
 import pytest
 
 import weaviate
-from tests.unit.migration.test_interruptions import (
+from tests.support.definitions import ONE, THREE, TWO
+from tests.support.migrations import (
+    AFTER_REFILL,
+    BEFORE_READ_ONLY,
+    BEFORE_SWITCH,
     CONVERTED,
     FORBIDDEN,
     OLD,
-    ONE,
-    THREE,
-    TWO,
+    UNCHANGED,
     WANTED,
-    Crash,
     Scene,
+    classes,
+    crash_at,
     each_way,
     once,
 )
 from weaviate import Tenant
 from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError, WeaviateBaseError
-
-UNCHANGED = {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}
-
-# The checkpoints that are written at these moments contain these texts.
-BEFORE_READ_ONLY = r"is_read_only\":true"
-BEFORE_SWITCH = r"phase\":\"switch"
-AFTER_REFILL = rf"refilled_to\":[\"\",\"{TWO}"
-
-
-def classes(scene):
-    return sorted(item["class"] for item in scene.client.schema.get()["classes"])
-
-
-def crash_at(scene, part, **options):
-    """Run a migration whose process is gone from the first write with this text on."""
-    crashed = []
-
-    def crash(text):
-        if crashed or part in text:
-            crashed.append(text)
-            raise Crash
-
-    with pytest.raises(Crash):
-        scene.apply(crash, **options)
 
 
 def test_only_the_gate_can_delete():

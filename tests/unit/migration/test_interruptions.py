@@ -1,6 +1,5 @@
 """A migration survives a crash, an error or another program's write at each of its requests."""
 
-import threading
 from contextlib import suppress
 from itertools import count
 from uuid import UUID
@@ -8,85 +7,10 @@ from uuid import UUID
 import pytest
 
 import weaviate
+from tests.support.definitions import ONE, THREE, TWO
+from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Crash, OldServer, Scene, each_way, once
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.local import LocalTransport
-
-ONE, TWO, THREE = (str(UUID(int=number)) for number in (1, 2, 3))
-OLD = {"class": "Article", "properties": [{"name": "words", "dataType": ["text"]}]}
-WANTED = {"class": "Article", "properties": [{"name": "words", "dataType": ["int"]}]}
-CONVERTED = {ONE: ({"words": 1}, [1.0]), TWO: ({"words": 2}, [2.0])}
-FORBIDDEN = Response(403, {}, b'{"error": [{"message": "forbidden"}]}')
-
-each_way = pytest.mark.parametrize("way", ["new alias", "moved alias", "refill", "alias to class"])
-
-
-class Crash(BaseException):
-    """The process is gone: no further request arrives."""
-
-
-class Scene:
-    """A class with two objects, the client of another program, and a migration whose writes can be intercepted."""
-
-    def __init__(self, way, tenant=None):
-        self.server, self.lock = LocalTransport(), threading.Lock()
-        self.client = weaviate.Client(":memory:", transport=self.server)
-        self.alias, self.tenant, self.writes = way.endswith("alias"), tenant, 0
-        self.source = "Article" if way in {"new alias", "refill"} else "Article_v2"
-        self.client.schema.create_class(OLD | {"class": self.source, "multiTenancyConfig": {"enabled": bool(tenant)}})
-        if self.source != "Article":
-            self.client.rest.aliases.create(body={"alias": "Article", "class": self.source})
-        if tenant:
-            self.client.schema.add_class_tenants(self.source, [Tenant(tenant), Tenant("z", TenantActivityStatus.COLD)])
-        for number, uuid in enumerate([ONE, TWO], 1):
-            self.client.data_object.create({"words": str(number)}, "Article", uuid, [number], tenant=tenant)
-
-    def apply(self, before=lambda _: None, after=lambda _: None, **options):
-        """Migrate. Both functions get each write as text, and `before` may answer it."""
-        self.before, self.after = before, after
-        return weaviate.Client(":memory:", transport=self).schema.apply(WANTED, alias=self.alias, **options)
-
-    def send(self, request, deadline):
-        if request.method == "GET" or "graphql" in request.target or "grpc" in request.target:
-            return self.server.send(request, deadline)
-        with self.lock:
-            self.writes += 1
-            text = f"{request.method} {request.target} {(request.content or b'').decode()}"
-            response = self.before(text) or self.server.send(request, deadline)
-            self.after(text)
-            return response
-
-    def close(self):
-        pass
-
-    def objects(self, tenant=None):
-        items = self.client.data_object.iterate("Article", include=["vector"], tenant=tenant or self.tenant)
-        return {item["id"]: (item["properties"], item.get("vector")) for item in items}
-
-    def tenants(self):
-        return {tenant.name: tenant.activity_status for tenant in self.client.schema.get_class_tenants("Article")}
-
-    def put(self, uuid, number):
-        """Write an object as an import does, and return True if that was acknowledged."""
-        item = {"class": "Article", "id": uuid, "properties": {"note": "new"}, "vector": [number]}
-        return not self.client.rest.batch.objects_create(body={"objects": [item]})[0].to_dict()["result"].get("errors")
-
-    def is_tidy(self):
-        aliases = [item.alias for item in self.client.rest.aliases.get().aliases]
-        is_alone = len(self.client.schema.get()["classes"]) == 1 and aliases == ["Article"] * self.alias
-        return is_alone and not self.client.schema.diff(WANTED)
-
-
-def once(part, action):
-    """Return a function that runs an action at the first write that has this text."""
-    actions = [action]
-
-    def intercept(text):
-        if part in text and actions:
-            actions.pop()()
-
-    return intercept
 
 
 def scenes(way, tenant=None):
@@ -242,26 +166,6 @@ def test_another_schema_can_be_applied_after_a_crash_at_any_write():
         assert scene.objects() == {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}, number
         assert len(scene.client.schema.get()["classes"]) == 1, number
         assert scene.put(THREE, 3), number
-
-
-class OldServer(LocalTransport):
-    """Weaviate 1.24, whose client crashes while a class is created: the class is listed, but has no index."""
-
-    name, is_broken, has_crashed = "", False, False
-
-    def send(self, request, deadline):
-        is_named = f'"class":"{self.name}"'.encode() in (request.content or b"")
-        if request.target == "/v1/meta":
-            return Response(200, {}, b'{"version": "1.24.26"}')
-        if self.is_broken and (is_named or request.target == f"/v1/schema/{self.name}/shards"):
-            return Response(500, {}, b'{"error": [{"message": "non-existing index"}]}')
-        response = super().send(request, deadline)
-        if request.method == "DELETE" and request.target == f"/v1/schema/{self.name}" and self.has_crashed:
-            self.is_broken = False
-        if request.target == "/v1/schema" and is_named and response.status_code == 200 and not self.has_crashed:
-            self.is_broken = True
-            raise Crash
-        return response
 
 
 @pytest.mark.parametrize("name", ["Article_migration", "Article_v2", "Article"])

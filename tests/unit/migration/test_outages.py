@@ -6,9 +6,9 @@ from itertools import count
 
 import pytest
 
-from tests.unit.migration.test_gate import AFTER_REFILL, BEFORE_SWITCH, UNCHANGED, crash_at
-from tests.unit.migration.test_interruptions import CONVERTED, THREE, WANTED, Scene, once
-from tests.unit.support import Clock, answer, connection_over
+from tests.support.definitions import THREE
+from tests.support.migrations import AFTER_REFILL, BEFORE_SWITCH, CONVERTED, UNCHANGED, WANTED, Scene, crash_at, once
+from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate.config import Retry
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.schema import Schema

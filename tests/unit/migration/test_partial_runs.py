@@ -3,8 +3,7 @@
 import pytest
 
 import weaviate
-from tests.unit.migration.test_interruptions import FORBIDDEN, OLD, WANTED, Scene
-from tests.unit.migration.test_real_server_behavior import TOKENIZED, RefusedIndex
+from tests.support.migrations import FORBIDDEN, OLD, TOKENIZED, WANTED, RefusedIndex, Scene
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
 DATE = {"name": "at", "dataType": ["date"]}

@@ -8,31 +8,22 @@ from uuid import UUID
 import httpx
 import pytest
 
-from tests.unit.migration.test_gate import BEFORE_READ_ONLY, UNCHANGED, classes
-from tests.unit.migration.test_interruptions import CONVERTED, OLD, ONE, THREE, TWO, WANTED, Scene, once
-from tests.unit.support import answer, client_of, connection_over
+from tests.support.definitions import ONE, THREE, TWO
+from tests.support.migrations import (
+    BEFORE_READ_ONLY,
+    CONVERTED,
+    OLD,
+    TOKENIZED,
+    UNCHANGED,
+    WANTED,
+    RefusedIndex,
+    Remote,
+    Scene,
+    classes,
+    once,
+)
+from tests.support.stand_ins import answer, client_of
 from weaviate.exceptions import MigrationError
-from weaviate.schema import Schema
-
-
-class Remote(Scene):
-    """A server whose pauses take no time. `respond` stands in front of local mode."""
-
-    def __init__(self, way="new alias"):
-        super().__init__(way)
-        self.lines = []
-
-    def apply(self, wanted=WANTED, after=lambda _: None, **options):
-        self.before, self.after = lambda _: None, after
-        connection = connection_over(self)
-        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
-        return Schema(connection).apply(wanted, alias=self.alias, **options)
-
-    def send(self, request, deadline):
-        line, send = f"{request.method} {request.target}", super().send
-        if not self.lines or self.lines[-1] != line:
-            self.lines.append(line)
-        return self.respond(line, request.content or b"", lambda **changes: send(replace(request, **changes), deadline))
 
 
 class Cluster(Remote):
@@ -260,28 +251,6 @@ def test_the_default_compression_of_the_server_does_not_reach_an_older_class(way
 
     assert not scene.client.schema.get("Article")["vectorIndexConfig"]["rq"]["enabled"]
     assert not scene.client.schema.diff(wanted)
-
-
-class RefusedIndex(Remote):
-    """A server that refuses to build the index of `words`. For a property that it lacks, it has this status."""
-
-    def __init__(self, status=404):
-        super().__init__()
-        self.status = status
-
-    def respond(self, line, body, send):
-        if line.startswith("PUT") and "/index/" in line:
-            return answer(400 if "/words/" in line else self.status, {"error": [{"message": "refused"}]})
-        return answer(200, {}) if line.endswith("/indexes") else send()
-
-    def plan(self, wanted):
-        plans = []
-        with pytest.raises(MigrationError, match="not confirmed"):
-            self.apply(wanted, confirm=plans.append)
-        return plans[0].classes[0]
-
-
-TOKENIZED = {"class": "Article", "properties": [OLD["properties"][0] | {"tokenization": "field"}]}
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,8 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.unit.migration.test_interruptions import OLD, ONE, TWO, WANTED
+from tests.support.definitions import ONE, TWO
+from tests.support.migrations import OLD, WANTED
 from weaviate.local import LocalTransport
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")

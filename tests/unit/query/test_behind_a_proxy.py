@@ -7,8 +7,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.query.proxy import FAULTS, first_times, is_message
-from tests.unit.support import URL, answer, client_by, client_of
+from tests.support.proxy import FAULTS, first_times, is_message
+from tests.support.stand_ins import URL, answer, client_by, client_of
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import unframed
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError

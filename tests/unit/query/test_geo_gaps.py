@@ -5,8 +5,8 @@ import json
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
-from tests.unit.support import URL, answer
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import URL, answer
 from weaviate.local import LocalTransport
 
 NUMBERS = range(1, 11)

@@ -5,8 +5,8 @@ import json
 import pytest
 from graphql import build_client_schema, get_introspection_query
 
-from tests.unit.search.support import reply_with
-from tests.unit.support import answer, connection_over
+from tests.support.messages import reply_with
+from tests.support.stand_ins import answer, connection_over
 from weaviate._query.api_choice import answer_by_messages
 from weaviate.connect.server_apis import ServerApis
 from weaviate.gql.execute import QueryText

@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
 import weaviate
-from tests.unit.query.proxy import FAULTS, Proxy
-from tests.unit.support import URL
+from tests.support.proxy import FAULTS, Proxy
+from tests.support.stand_ins import URL
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException, WeaviateBaseError
 
 NAMES = st.sampled_from(["Book", "Film"])

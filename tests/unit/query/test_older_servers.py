@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.unit.support import URL
+from tests.support.stand_ins import URL
 from weaviate.local import LocalTransport, echo_generator, word_reranker
 
 

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 import httpx
 import pytest
 
+from tests.support.messages import reply_with
+from tests.support.stand_ins import Clock, answer, connection_over
 from tests.unit.connect.login_world import WEAVIATE, World
-from tests.unit.search.support import reply_with
-from tests.unit.support import Clock, answer, connection_over
 from weaviate._query.stages import QueryApi
 from weaviate.auth import AuthClientPassword
 from weaviate.config import Config, Retry

@@ -4,8 +4,8 @@ import httpx
 import pytest
 
 import weaviate
-from tests.local.conftest import uid
-from tests.unit.support import client_of
+from tests.support.definitions import uid
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 SEARCH = {"query": "printer", "vector": [1.0, 0.0]}

@@ -7,9 +7,9 @@ import httpx
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import client_of
 from tests.typing.typed_library import Article, Author
-from tests.unit.support import client_of
 from weaviate.local import ProductionWarning
 
 SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"

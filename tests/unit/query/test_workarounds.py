@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.local.conftest import prop, uid
-from tests.unit.support import URL, answer
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import URL, answer
 from weaviate._core import server_faults as faults
 from weaviate.local import LocalTransport
 

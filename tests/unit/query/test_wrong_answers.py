@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import UUID, client_of
+from tests.support.stand_ins import UUID, client_of
 
 
 def before(date):

@@ -6,7 +6,7 @@ import httpx
 import pytest
 from weaviate_rest.models import PermissionAction
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.rbac import Permission, Permissions
 

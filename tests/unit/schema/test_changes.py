@@ -6,7 +6,7 @@ import json
 import httpx
 import pytest
 
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate._core.definitions import merged
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 

@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import client_by
+from tests.support.stand_ins import client_by
 
 TITLE = {"name": "title", "dataType": ["text"]}
 

@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import client_by, client_of
+from tests.support.stand_ins import client_by, client_of
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     SchemaValidationException,

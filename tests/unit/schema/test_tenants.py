@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.unit.support import client_of
+from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
 

@@ -10,7 +10,7 @@ import pytest
 import weaviate_messages
 
 import weaviate
-from tests.unit.support import client_by
+from tests.support.stand_ins import client_by
 
 TICKET = {"class": "Ticket", "vectorizer": "none", "properties": [{"name": "at", "dataType": ["date"]}]}
 BY_DATE = {"enabled": True, "deleteOn": "at"}

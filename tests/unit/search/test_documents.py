@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.unit.search.support import found, message_for, translate
+from tests.support.messages import found, message_for, translate
 
 TITLE = {"title": {"textValue": "Dune"}}
 

@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 import weaviate
-from tests.unit.search.support import found, message_for, row, translate
-from tests.unit.support import URL
+from tests.support.messages import found, message_for, row, translate
+from tests.support.stand_ins import URL
 from weaviate.connect.transport import ThreadTransport
 from weaviate.exceptions import GraphQLRequiredError
 

@@ -5,8 +5,8 @@ import struct
 
 import pytest
 
-from tests.unit.search.support import found, message_for, row, translate
-from tests.unit.support import answer
+from tests.support.messages import found, message_for, row, translate
+from tests.support.stand_ins import answer
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.exceptions import GraphQLRequiredError
 

@@ -7,7 +7,7 @@ from graphql import parse
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.unit.search.support import found, row
+from tests.support.messages import found, row
 from weaviate.connect.protobuf import encode, encoded_key, varint
 from weaviate.connect.transport import Response
 from weaviate.exceptions import ResponseCannotBeDecodedException

@@ -5,7 +5,7 @@ from dataclasses import replace
 from types import SimpleNamespace
 from urllib.parse import quote
 
-from tests.unit.support import Clock, answer, connection_over
+from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate._query.stages import QueryApi
 from weaviate.batch import Batch
 from weaviate.config import Retry

@@ -2,7 +2,7 @@ from contextlib import closing
 
 import pytest
 
-from tests.unit.query.proxy import Proxy
+from tests.support.proxy import Proxy
 
 
 @pytest.fixture

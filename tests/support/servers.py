@@ -6,7 +6,7 @@ import re
 import time
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions
 from weaviate.embedded.options import DEFAULT_BINARY_PATH
@@ -111,3 +111,7 @@ def wait_until_writable(client: weaviate.Client, name: str) -> None:
     while any(shard["status"] == "READONLY" for shard in client.schema.get_class_shards(name)):
         assert time.monotonic() < give_up, f"{name} stays read-only"
         time.sleep(0.01)
+
+
+class ServerFactory(Protocol):
+    def __call__(self, version: str, env: Mapping[str, str] | None = None) -> Server: ...

@@ -5,7 +5,10 @@ from __future__ import annotations
 import json
 import signal
 import sys
+import threading
 import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -16,11 +19,13 @@ import pytest
 import weaviate
 from weaviate.connect import Connection, Response
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.http import HttpTransport
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.transport import Timeouts
+from weaviate.connect.transport import Deadline, Request, Timeouts, Transport
+from weaviate.local.http_server import HttpServer
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Iterable
 
     from weaviate.config import Retry
     from weaviate.connect import Deadline, Request
@@ -166,3 +171,29 @@ def press_ctrl_c(process) -> None:
     while status.exists() and "(running)" in status.read_text():
         time.sleep(0.01)
     process.send_signal(signal.SIGINT)
+
+
+Exchange = Callable[..., tuple[int, Any]]
+
+
+def exchange_with(server: Transport | str) -> Exchange:
+    """Return a function that sends a request and returns status and decoded body, None for an empty one."""
+    transport = HttpTransport(ServerUrl.parse(server)) if isinstance(server, str) else server
+
+    def exchange(method: str, path: str, body: Any = None) -> tuple[int, Any]:
+        content = None if body is None else (body if isinstance(body, str) else json.dumps(body)).encode()
+        request = Request(method, path, (("Content-Type", "application/json"),), content)
+        response = transport.send(request, Deadline())
+        return response.status_code, response.json() if response.content else None
+
+    return exchange
+
+
+@contextmanager
+def serving(respond: Callable[[Request], Response]) -> Iterator[str]:
+    """Serve what `respond` answers, and return the URL."""
+    with HttpServer("127.0.0.1", 0) as front:
+        front.respond = respond
+        threading.Thread(target=front.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
+        yield front.url
+        front.shutdown()

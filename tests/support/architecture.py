@@ -8,6 +8,8 @@ from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from typing import TYPE_CHECKING
 
+from tests.support.paths import ROOT
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from pathlib import Path
@@ -138,3 +140,12 @@ def _imports(nodes: Iterable[ast.AST], folder: list[str]) -> Iterator[str]:
             base = folder[: len(folder) - node.level + 1] if node.level else []
             origin = ".".join([*base, *([node.module] if node.module else [])])
             yield from (f"{origin}.{alias.name}" for alias in node.names)
+
+
+def source_folders():
+    generated = {name: ROOT / "generated" / name for name in GENERATED}
+    return {
+        "weaviate": ROOT / "weaviate",
+        **generated,
+        "weaviate_codegen": ROOT / "codegen" / "weaviate_codegen",
+    }

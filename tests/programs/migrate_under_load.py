@@ -1,6 +1,6 @@
 """Change a large class while another program writes and reads, then compare it with what was acknowledged.
 
-    python -m tests.server.migrate_under_load VERSION [COUNT] [--kills N] [--changes NAME...]
+    python -m tests.programs.migrate_under_load VERSION [COUNT] [--kills N] [--changes NAME...]
 
 VERSION is that of a real server, or "local". `weaviate schema apply` runs in its own process, once for each of the
 changes. Takes some minutes for each.
@@ -26,8 +26,8 @@ from pathlib import Path
 from random import Random
 
 import weaviate
-from tests import servers
 from tests.server.text_model import MODULE, serving_model, vector_of
+from tests.support import servers
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server

@@ -1,6 +1,6 @@
 """New processes whose threads make different first calls at the same moment.
 
-    python -m tests.first_calls 200
+    python -m tests.programs.first_calls 200
 
 A seed chooses the calls of a start, the client that makes each, and whether the server is in the process. This module
 imports nothing of ours at its top, and nothing that the package imports lazily.
@@ -15,7 +15,7 @@ from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 THREADS = 12
 UUID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 TITLE = {"name": "title", "dataType": ["text"]}
@@ -123,7 +123,9 @@ def failed_starts(seeds):
         client.schema.create_class(ARTICLE)
         for seed in seeds:
             url = ":memory:" if seed % 3 == 0 else server.url
-            program = f"import tests.first_calls as calls; exit('\\n'.join(calls.start({seed}, {url!r})) or None)"
+            program = (
+                f"import tests.programs.first_calls as calls; exit('\\n'.join(calls.start({seed}, {url!r})) or None)"
+            )
             done = subprocess.run(
                 [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, timeout=300
             )

@@ -1,6 +1,6 @@
 """Three users keep 200 connections to a gateway busy, which is restarted halfway. For Linux, with a real 1.39.
 
-python -m tests.gateway.under_load --minutes 5
+python -m tests.programs.gateway_under_load --minutes 5
 """
 
 import argparse
@@ -15,9 +15,9 @@ from pathlib import Path
 
 import aiohttp
 
-from tests import servers
 from tests.gateway import users
 from tests.gateway.process import gateway_process
+from tests.support import servers
 
 
 async def use(port, number, end, pause, counts):

@@ -1,6 +1,6 @@
 """Create, update and delete on three nodes, through a rolling restart and a frozen node.
 
-    python -m tests.server.ledger_on_cluster VERSION SEED [--production]
+    python -m tests.programs.ledger_on_cluster VERSION SEED [--production]
 
 A ledger has every write that was acknowledged. A minute after the last one, each replica must agree with it. The seed
 chooses the calls and their nodes; which of them meet a fault depends on the timing. Two faults of the server, which no
@@ -26,8 +26,8 @@ from typing import NamedTuple
 from uuid import UUID
 
 import weaviate
-from tests.server.calls_with_node_down import CLASSES, LEVEL, SOURCE, failed_calls
-from tests.server.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, WITH_ROLES, ThreeNodes
+from tests.programs.calls_with_node_down import CLASSES, LEVEL, SOURCE, failed_calls
+from tests.programs.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, WITH_ROLES, ThreeNodes
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.rbac import Permissions
 

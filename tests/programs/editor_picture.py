@@ -1,6 +1,6 @@
 """Draws the editor in the README from what the language server of basedpyright answers.
 
-Run `python -m tests.docs.editor_picture` to write the picture again.
+Run `python -m tests.programs.editor_picture` to write the picture again.
 """
 
 import json
@@ -11,7 +11,8 @@ from pathlib import Path
 
 from weaviate_codegen.cli import main as codegen
 
-from tests.packaging.test_completion import ROOT, started
+from tests.support.language_servers import started
+from tests.support.paths import ROOT
 
 PICTURE = ROOT / "docs" / "images" / "editor.svg"
 HEAD = 'from library import Article, TypedClient\nclient = TypedClient(":memory:")\n'

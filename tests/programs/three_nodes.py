@@ -8,7 +8,7 @@ from pathlib import Path
 
 import httpx
 
-from tests import servers
+from tests.support import servers
 
 NODES = range(3)
 ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"

@@ -1,6 +1,6 @@
 """Import a Ray dataset while one of two workers is killed, then read it back with Ray and compare.
 
-    python -m tests.server.ray_under_faults VERSION [COUNT]
+    python -m tests.programs.ray_under_faults VERSION [COUNT]
 
 VERSION is a server version, such as 1.39. Every row must be stored once, with its vector. Takes a minute or two.
 """
@@ -20,7 +20,7 @@ import numpy as np
 import ray.data
 
 import weaviate
-from tests import ray_cluster, servers
+from tests.support import ray_cluster, servers
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 
 DIMENSIONS = 128

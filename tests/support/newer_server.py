@@ -13,7 +13,7 @@ from pathlib import Path
 
 from google.protobuf import descriptor_pb2, json_format, message_factory
 
-SNAPSHOTS = Path(__file__).parents[1] / "codegen" / "snapshots"
+SNAPSHOTS = Path(__file__).parents[2] / "codegen" / "snapshots"
 INSTALLED = json.loads((SNAPSHOTS / "messages-1.39.0.json").read_text())["facts"]
 ADDITIONS = {
     "AggregateReplyAggregationsAggregationNumber.deviation": "90 double?",

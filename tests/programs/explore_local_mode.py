@@ -1,6 +1,6 @@
 """Compare local mode with a real server on random requests.
 
-    python -m tests.local.explore http://127.0.0.1:8080 [SECONDS [SEED]]
+    python -m tests.programs.explore_local_mode http://127.0.0.1:8080 [SECONDS [SEED]]
 
 Every difference is printed with the requests that led to it. This deletes every class of that server. Requests to which
 the server answers by chance, or fails because of a bug, are not made.
@@ -18,10 +18,7 @@ from typing import Any
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
 
-from weaviate.local import LocalTransport
-
-from .conftest import Exchange, exchange_with
-from .random_objects import (
+from tests.local.random_objects import (
     STOPWORDS,
     Kind,
     Request,
@@ -34,8 +31,10 @@ from .random_objects import (
     tenants,
     worlds,
 )
-from .random_queries import aggregates, filters, gets
-from .recorded import clear, comparable, difference
+from tests.local.random_queries import aggregates, filters, gets
+from tests.local.recorded import clear, comparable, difference
+from tests.support.stand_ins import Exchange, exchange_with
+from weaviate.local import LocalTransport
 
 LENGTH = 30
 CLASS_IN_BEACON = re.compile(r"weaviate://localhost/\w+/")

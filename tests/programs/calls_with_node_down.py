@@ -1,6 +1,6 @@
 """Make each call on three nodes of which one is down.
 
-    python -m tests.server.calls_with_node_down VERSION [SCENARIO...]
+    python -m tests.programs.calls_with_node_down VERSION [SCENARIO...]
 
 All calls start in the first second after a follower or the leader was killed or frozen, before the cluster has noticed
 it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
@@ -27,7 +27,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 import weaviate
-from tests.server.three_nodes import NODES, ThreeNodes
+from tests.programs.three_nodes import NODES, ThreeNodes
 from weaviate.connect import message_api
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.search.filters import deletion_message

@@ -1,15 +1,15 @@
 """Look for wrong answers for as long as you like, or record what the tests replay.
 
-    python -m tests.search.explore --minutes 10 --seed 1
-    python -m tests.search.explore --minutes 10 --version 1.30
-    python -m tests.search.explore --only python --maximum-results 40 --async-indexing
-    python -m tests.search.explore --only python --exact
-    python -m tests.search.explore --case 100017
-    python -m tests.search.explore --local
-    python -m tests.search.explore --only python --searches
-    python -m tests.search.explore --only python --expiry
-    python -m tests.search.explore --only python --first --shrink 0
-    python -m tests.search.explore --record
+    python -m tests.programs.explore --minutes 10 --seed 1
+    python -m tests.programs.explore --minutes 10 --version 1.30
+    python -m tests.programs.explore --only python --maximum-results 40 --async-indexing
+    python -m tests.programs.explore --only python --exact
+    python -m tests.programs.explore --case 100017
+    python -m tests.programs.explore --local
+    python -m tests.programs.explore --only python --searches
+    python -m tests.programs.explore --only python --expiry
+    python -m tests.programs.explore --only python --first --shrink 0
+    python -m tests.programs.explore --record
 
 It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
 calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.py`, `verdicts.py`, `blame.py`):
@@ -46,19 +46,19 @@ from typing import TYPE_CHECKING, Any
 
 from hypothesis import HealthCheck, Phase, given, seed, settings
 
-from tests import servers
-from tests.local.conftest import exchange_with
 from tests.search import library, modules
 from tests.search.comparison import Server, difference
 from tests.search.drawn_classes import LOCAL_VERSION, Abilities
 from tests.search.findings import Exploration
 from tests.search.queries import queries
 from tests.search.stage import settings_of
+from tests.support import servers
+from tests.support.stand_ins import exchange_with
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-RECORDINGS = Path(__file__).with_name("recordings.json.gz")
+RECORDINGS = Path(__file__).parents[1] / "search" / "recordings.json.gz"
 RECORDED = 250
 ATTEMPTS = 8
 """How often both are asked before a difference counts: some answers change from one request to the next."""

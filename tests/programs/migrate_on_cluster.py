@@ -1,6 +1,6 @@
 """Change small classes on three nodes, with blind deletes, overwrites, a restarted node and `kill -9` of the command.
 
-    python -m tests.server.migrate_on_cluster VERSION FIRST_SEED LAST_SEED
+    python -m tests.programs.migrate_on_cluster VERSION FIRST_SEED LAST_SEED
 
 A run must succeed with every acknowledged write and delete in effect, or stop with an error and a class that takes
 writes. Then the writer pauses and does what the error says, and the command must succeed with everything in effect.
@@ -24,7 +24,7 @@ from random import Random
 import httpx
 
 import weaviate
-from tests.server.three_nodes import ThreeNodes
+from tests.programs.three_nodes import ThreeNodes
 from weaviate.util import generate_uuid5
 
 COUNT = 120

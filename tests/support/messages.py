@@ -6,6 +6,9 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import parse
 
+from tests.support.stand_ins import ScriptedTransport, connection_over
+from weaviate.batch import Batch
+from weaviate.config import Retry
 from weaviate.connect.flow import Concurrent
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Response
@@ -76,3 +79,18 @@ def row(values: JsonObject, *, references: JsonObject | None = None, **metadata:
     refs = [{"propName": name, "properties": targets} for name, targets in (references or {}).items()]
     properties = {"nonRefProps": {"fields": values}, "refProps": refs}
     return {"properties": properties, "metadata": {**METADATA, **metadata}}
+
+
+STORED = reply_with("BatchObjectsReply", {"took": 0.1})
+
+
+def batch_and_server(*script, version="1.39.0", **settings):
+    server = ScriptedTransport(script)
+    connection = connection_over(server, retry=Retry())
+    connection.server_version = version
+    batch = Batch(connection)
+    return batch.configure(**{"dynamic": False, "callback": None} | settings), server
+
+
+def objects_of(server):
+    return decode("BatchObjectsRequest", server.requests[0].content)["objects"]

@@ -1,6 +1,6 @@
 """Send overlapping requests to a FastAPI service with one client. A tenth of them have an object that is refused.
 
-    python -m tests.server.overlapping_requests VERSION [COUNT]
+    python -m tests.programs.overlapping_requests VERSION [COUNT]
 
 Exactly these requests must raise, each with its own object. Memory must stay flat over ten times as many.
 """
@@ -19,7 +19,7 @@ from fastapi import Depends, FastAPI
 from fastapi.responses import JSONResponse
 
 import weaviate
-from tests import servers
+from tests.support import servers
 from weaviate.batch import Batch
 from weaviate.exceptions import BatchError
 

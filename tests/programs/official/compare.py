@@ -1,6 +1,6 @@
 """Send the same random operations of weaviate-client 4 to a real Weaviate 1.39 and to local mode.
 
-    .venv-v4/bin/python tests/local/official/compare.py --seed 1 --rounds 20 prose/*.txt
+    .venv-v4/bin/python tests/programs/official/compare.py --seed 1 --rounds 20 prose/*.txt
 
 Each line of the files is a text. The server is on this machine, and loses all its classes and aliases. It needs
 ENABLE_MODULES=generative-dummy,reranker-dummy, OBJECTS_TTL_DELETE_SCHEDULE=@yearly and QUERY_DEFAULTS_LIMIT=10.

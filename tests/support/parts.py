@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tests import servers
+from tests.support import servers
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -61,3 +61,14 @@ def _version_in(values: Iterable[object]) -> str | None:
     """Return the first version of a server that a value begins with, such as "1.39" for "1.39_asyncio"."""
     texts = [value for value in values if isinstance(value, str)]
     return next((version for text in texts for version in servers.VERSIONS if text.startswith(version)), None)
+
+
+def versions_for(test: pytest.Item) -> list[str]:
+    """Return the versions that a test runs on, by its marks."""
+    versions = list(servers.VERSIONS)
+    for mark in test.iter_markers():
+        if mark.name == "since":
+            versions = [version for version in versions if version >= mark.args[0]]
+        elif mark.name == "only":
+            versions = [version for version in versions if version in mark.args]
+    return versions

@@ -1,6 +1,6 @@
 """Import objects while their server is killed and restarted twice, then read back what was stored.
 
-    python -m tests.server.import_under_faults VERSION [COUNT] [--asyncio]
+    python -m tests.programs.import_under_faults VERSION [COUNT] [--asyncio]
 
 Every object must be stored or reported as failed. Takes a minute or two.
 """
@@ -19,7 +19,7 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 import weaviate
-from tests.servers import newest_release, options
+from tests.support.servers import newest_release, options
 from weaviate.embedded import EmbeddedDB
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.util import generate_uuid5

@@ -4,8 +4,8 @@ import json
 from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
 
-from tests.local.conftest import prop
 from tests.search.program_parts import generated_class
+from tests.support.definitions import prop
 
 DAY = 86_400
 

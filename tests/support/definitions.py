@@ -1,0 +1,29 @@
+"""Short ways to write uuids and properties, and to read objects and classes back."""
+
+from typing import Any
+from uuid import UUID
+
+
+def uid(number: int) -> str:
+    """Return a UUID that sorts like its number."""
+    return f"{number:08d}-1111-4111-8111-000000000001"
+
+
+def prop(name: str, data_type: str, **more: Any) -> dict[str, Any]:
+    """Return the definition of a property."""
+    return {"name": name, "dataType": [data_type], **more}
+
+
+ONE, TWO, THREE = (str(UUID(int=number)) for number in (1, 2, 3))
+
+
+def typed(**types):
+    return [{"name": name, "dataType": [kind]} for name, kind in types.items()]
+
+
+def stored(client, name, part="properties", tenant=None):
+    return {item["id"]: item.get(part) for item in client.data_object.iterate(name, include=["vector"], tenant=tenant)}
+
+
+def classes_like(client, name):
+    return sorted(item["class"] for item in client.schema.get()["classes"] if item["class"].startswith(name))

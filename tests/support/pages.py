@@ -1,0 +1,57 @@
+"""Reads the examples of the documentation, and generates the modules that they import."""
+
+import re
+
+from weaviate_codegen.cli import main as codegen
+
+from tests.support.paths import ROOT
+from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
+
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
+LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
+FENCE = re.compile(r"(`{3,})\s*(.*?)\s*")
+OUTPUT = re.compile(r"\s*print\(.*\)  # (.+)|# (.+)")
+
+
+def blocks(page, kinds=("python",)):
+    """The code of a page: each block's first line and its lines. Blocks that don't run are of the kind "python no-run"."""
+    lines = iter(enumerate(page.read_text().splitlines(), 1))
+    for number, line in lines:
+        if fence := FENCE.fullmatch(line):
+            code = []
+            for _, inner in lines:
+                if inner.strip() == fence[1]:
+                    break
+                code.append(inner)
+            if fence[2] in kinds:
+                yield number, code
+
+
+def shown_output(code):
+    """What a block says that it prints: comments behind a `print`, or below it."""
+    below_print = False
+    for line in code:
+        match = OUTPUT.fullmatch(line)
+        if match and (match[1] or below_print):
+            yield match[1] or match[2]
+        below_print = "print(" in line or bool(match and below_print)
+
+
+def uses_library(page):
+    return any(re.match(r"(from|import) library\b", line) for _, code in blocks(page) for line in code)
+
+
+def write_library(folder):
+    codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
+
+
+def write_memories(folder):
+    """Generate the module of the guide to expiry. It is not part of `library`, which needs no setting of a server."""
+    [(_, schema)] = blocks(ROOT / "docs" / "guides" / "expiry.md", ("json",))
+    (folder / "memories.json").write_text("\n".join(schema))
+    codegen(["classes", "--strict", "--client", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
+
+
+def serve_with_stand_ins():
+    models = {"vectorizer": HashingVectorizer(), "generator": echo_generator, "reranker": word_reranker}
+    return serve(grpc_port=None, env={"BACKUP_FILESYSTEM_PATH": "backups"}, **models)

@@ -1,0 +1,79 @@
+"""Rows in each kind of source, and imports of them into local mode, whose counts are checked each time."""
+
+import csv
+import json
+import warnings
+from datetime import datetime
+from uuid import UUID
+
+import openpyxl
+import pandas as pd
+import polars as pl
+import pyarrow as pa
+import pyarrow.parquet as pq
+
+
+class Library:
+    def __init__(self, client, folder):
+        self.client, self.folder = client, folder
+
+    def file(self, name, content):
+        path = self.folder / name
+        path.write_bytes(content if isinstance(content, bytes) else content.encode())
+        return path
+
+    def create(self, **types):
+        properties = [{"name": name, "dataType": [kind]} for name, kind in types.items()]
+        self.client.schema.create_class({"class": "Book", "properties": properties})
+
+    def load(self, objects, **options):
+        with warnings.catch_warnings():
+            warnings.filterwarnings("ignore", ".* were not stored")
+            result = self.client.batch.import_objects(objects, "Book", **options)
+        assert result.read == result.stored + len(result.failed) + result.skipped + result.replaced
+        return result
+
+    def objects(self):
+        return {item["id"]: item for item in self.client.data_object.iterate("Book", include=["vector"])}
+
+    def contents(self):
+        return {uuid: (item["properties"], item.get("vector")) for uuid, item in self.objects().items()}
+
+    def column(self, name):
+        return sorted((item["properties"].get(name) for item in self.objects().values()), key=str)
+
+    def types(self):
+        return {item["name"]: item["dataType"][0] for item in self.client.schema.get("Book")["properties"]}
+
+
+FORMS = ["dicts", "generator", "pandas", "polars", "parquet", "jsonl", "csv", "xlsx"]
+IDS = [str(UUID(int=number)) for number in range(1, 5)]
+CHECKSUM = "0123456789abcdef0123456789abcdef"
+
+
+def cell_of(value, form):
+    if isinstance(value, datetime):
+        return value.replace(tzinfo=None) if form == "xlsx" else value.isoformat()
+    return json.dumps(value) if isinstance(value, list) else value
+
+
+def written(rows, form, folder):
+    """Return rows with the same keys as a source."""
+    in_memory = {"dicts": list, "generator": iter, "pandas": pd.DataFrame, "polars": pl.DataFrame}
+    if form in in_memory:
+        return in_memory[form](rows)
+    path = folder / f"rows.{form}"
+    table = [list(rows[0]), *([cell_of(value, form) for value in row.values()] for row in rows)]
+    if form == "parquet":
+        pq.write_table(pa.Table.from_pylist(rows), path)
+    elif form == "jsonl":
+        path.write_text("".join(json.dumps(row, default=datetime.isoformat) + "\n" for row in rows))
+    elif form == "csv":
+        with path.open("w", encoding="utf-8", newline="") as file:
+            csv.writer(file).writerows(table)
+    else:
+        book = openpyxl.Workbook()
+        for cells in table:
+            book.active.append(cells)
+        book.save(path)
+    return path

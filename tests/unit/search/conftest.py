@@ -1,1 +1,0 @@
-from tests.unit.query.conftest import proxy  # noqa: F401 - a fixture
