@@ -7,7 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO
-from tests.support.stand_ins import answer, connection_over
+from tests.support.stand_ins import ScriptedLocalMode, answer, connection_over
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError
@@ -88,18 +88,18 @@ def once(part, action):
     return intercept
 
 
-class OldServer(LocalTransport):
+class OldServer(ScriptedLocalMode):
     """Weaviate 1.24, whose client crashes while a class is created: the class is listed, but has no index."""
 
     name, is_broken, has_crashed = "", False, False
 
-    def send(self, request, deadline):
+    def script(self, request, send):
         is_named = f'"class":"{self.name}"'.encode() in (request.content or b"")
         if request.target == "/v1/meta":
             return Response(200, {}, b'{"version": "1.24.26"}')
         if self.is_broken and (is_named or request.target == f"/v1/schema/{self.name}/shards"):
             return Response(500, {}, b'{"error": [{"message": "non-existing index"}]}')
-        response = super().send(request, deadline)
+        response = send(request)
         if request.method == "DELETE" and request.target == f"/v1/schema/{self.name}" and self.has_crashed:
             self.is_broken = False
         if request.target == "/v1/schema" and is_named and response.status_code == 200 and not self.has_crashed:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from types import SimpleNamespace
 from urllib.parse import quote
 
-from tests.support.stand_ins import Clock, answer, connection_over
+from tests.support.stand_ins import Clock, ScriptedLocalMode, answer, connection_over
 from weaviate._query.stages import QueryApi
 from weaviate.batch import Batch
 from weaviate.config import Retry
@@ -13,7 +13,6 @@ from weaviate.connect.transport import Response, connection_error
 from weaviate.data import DataObject
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.query import Query
-from weaviate.local.server import LocalTransport
 from weaviate.schema import Schema
 
 FAULTS = {
@@ -34,14 +33,14 @@ def is_message(request):
     return "/grpc-web/" in request.target
 
 
-class Proxy:
+class Proxy(ScriptedLocalMode):
     """`before` and `after` return the name of a fault for a request: in place of the server's work, or after it."""
 
     def __init__(self):
-        self.clock, self.requests, self.calls = Clock(), [], []
+        super().__init__(generator=self._generate, reranker=self._rerank)
+        self.clock, self.calls = Clock(), []
         self.before = self.after = lambda _: None
         self.has_graphql = self.passes_connect = True
-        self._server = LocalTransport(generator=self._generate, reranker=self._rerank)
 
     def client(self, retry=Retry(), choice="auto"):  # noqa: B008
         connection = connection_over(self, clock=self.clock, retry=retry)
@@ -58,28 +57,24 @@ class Proxy:
         requests, self.requests = self.requests, []
         return Counter(request.target.partition("?")[0].rpartition("/")[2] for request in requests)
 
-    def send(self, request, deadline):
-        self.requests.append(request)
+    def script(self, request, send):
         if not (fault := self.before(request)):
-            response = self._pass_on(request, deadline)
+            response = self._pass_on(request, send)
             if not (fault := self.after(request)):
                 return response
         if isinstance(FAULTS[fault], str):
             raise connection_error(fault, FAULTS[fault])
         return FAULTS[fault]
 
-    def close(self):
-        self._server.close()
-
-    def _pass_on(self, request, deadline):
+    def _pass_on(self, request, send):
         if request.target == "/v1/graphql" and not self.has_graphql:
             return answer(422, {"error": [{"message": "graphql api is disabled"}]})
         if "grpc-web" not in dict(request.headers)["content-type"]:
             is_refused = is_message(request) and not self.passes_connect
-            return answer(415) if is_refused else self._server.send(request, deadline)
+            return answer(415) if is_refused else send(request)
         assert request.content[:5] == (len(request.content) - 5).to_bytes(5)
         inner = replace(request, headers=(("content-type", "application/proto"),), content=request.content[5:])
-        reply, headers = self._server.send(inner, deadline), {"content-type": "application/grpc-web+proto"}
+        reply, headers = send(inner), {"content-type": "application/grpc-web+proto"}
         if reply.status_code != 200:
             return Response(200, headers | {"grpc-status": "2", "grpc-message": quote(reply.json()["message"])})
         return Response(

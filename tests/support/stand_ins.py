@@ -1,4 +1,4 @@
-"""What tests put in the place of the world: a clock, a transport that follows a script, a server made of a function."""
+"""What tests put in the place of the world: a clock, transports that follow a script, servers made of a function."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -22,6 +23,7 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Deadline, Request, Timeouts, Transport
+from weaviate.local import LocalTransport
 from weaviate.local.http_server import HttpServer
 
 if TYPE_CHECKING:
@@ -75,6 +77,35 @@ class ScriptedTransport:
 
     def close(self) -> None:
         self.closed += 1
+
+
+class ScriptedLocalMode:
+    """Local mode behind a network that a test controls. `exchanges` has the requests that got a response.
+
+    `answers` has the responses to requests whose target or body contains some text. All other requests go to
+    `script(request, send)`, which returns the response, and may ask local mode with `send(request)`. A script with a
+    state is a method of a subclass.
+    """
+
+    def __init__(self, script=None, answers=(), **options: Any) -> None:
+        self.local = LocalTransport(**options)
+        self.script, self.answers = script or self.script, dict(answers)
+        self.requests: list[Request] = []
+        self.exchanges: list[tuple[Request, Response]] = []
+
+    def script(self, request: Request, send: Callable[[Request], Response]) -> Response:
+        return send(request)
+
+    def send(self, request: Request, deadline: Deadline) -> Response:
+        self.requests.append(request)
+        text = request.target.encode() + (request.content or b"")
+        fixed = next((response for part, response in self.answers.items() if part.encode() in text), None)
+        response = fixed or self.script(request, partial(self.local.send, deadline=deadline))
+        self.exchanges.append((request, response))
+        return response
+
+    def close(self) -> None:
+        """Stay open, because several clients may use it."""
 
 
 def not_on_windows(reason: str) -> pytest.MarkDecorator:

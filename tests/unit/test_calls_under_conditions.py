@@ -20,9 +20,10 @@ import pytest
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
+from tests.support.cluster import ALIAS, CLASS, AsyncNode
 from tests.support.stand_ins import URL
 from tests.unit.conditions.calls import CALLS, VECTOR, Caller, Note, NoteOfTenant
-from tests.unit.conditions.cluster import ALIAS, BEFORE, CLASS, DRAFT, FAULTS, AsyncNode, Node
+from tests.unit.conditions.faults import BEFORE, DRAFT, FAULTS, NodeWithFaults
 from weaviate.exceptions import WeaviateBaseError
 
 TABLE = """
@@ -273,7 +274,7 @@ def cell_of(name, column, *, is_asyncio):
     """Make a call under the conditions of a column, check what it did, and return its cell."""
     call, conditions = CALLS[name], set(column.split("+"))
     (level,) = conditions & {"QUORUM", "ALL"} or [None]
-    node = Node(conditions, has_replicas=bool(level), restarts_at=int(CELLS[name].get("plain", 1)))
+    node = NodeWithFaults(conditions, has_replicas=bool(level), restarts_at=int(CELLS[name].get("plain", 1)))
     with connected(node, conditions, level, is_asyncio=is_asyncio) as caller:
         node.begin(conditions)
         with warnings.catch_warnings(record=True, action="always") as warned:

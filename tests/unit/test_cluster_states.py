@@ -9,9 +9,10 @@ from uuid import UUID
 import pytest
 
 import weaviate
+from tests.support.cluster import ClusterNode
+from tests.support.definitions import typed
 from tests.support.stand_ins import URL, Clock, answer
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateTimeoutError
-from weaviate.local import LocalTransport
 
 IDS = [str(UUID(int=number << 124)) for number in range(1, 9)]
 OLD = {"path": ["status"], "operator": "Equal", "valueText": "old"}
@@ -30,22 +31,19 @@ JOBS = {
 PAID = [{"id": uuid, "status": "paid"} for uuid in IDS]
 
 
-def forbidden(permission, more=""):
-    return answer(403, {"error": [{"message": f"rbac: forbidden action: no permission to {permission} {more}"}]})
-
-
-class Node(LocalTransport):
+class Node(ClusterNode):
     """A node of a class with three replicas. It has the first `count` objects, and `leader` has all.
 
-    `refused` has the starts of the requests that the client's role may not send.
+    `refused` has the starts of the requests that the client's role may not send. `owner` reaches only this replica.
     """
 
+    lists_lost_nodes = False
+
     def __init__(self, count=8, leader=None, factor=3):
-        super().__init__(production_schema=True)
-        self.leader, self.lines, self.clock, self.loading_until, self.healthy = leader or self, [], Clock(), 0, 3
-        self.refused = ()
-        self.owner = weaviate.Client(":memory:", transport=self)
-        properties = [{"name": name, "dataType": ["text"]} for name in ("status", "remark")]
+        super().__init__(leader and leader.local, production_schema=True)
+        self.lines, self.clock, self.loading_until, self.refused = [], Clock(), 0, ()
+        self.owner = weaviate.Client(":memory:", transport=self.local)
+        properties = typed(status="text", remark="text")
         self.owner.schema.create_class(
             {"class": "Note", "replicationConfig": {"factor": factor}, "properties": properties}
         )
@@ -55,30 +53,18 @@ class Node(LocalTransport):
         self.client._connection._sleep, self.client._connection.clock = self.clock.sleep, self.clock
         self.lines.clear()
 
-    def send(self, request, deadline):
+    def script(self, request, send):
         self.lines.append(line := f"{request.method} {request.target}")
         if line.startswith(self.refused):
-            return forbidden("do that", "[[Domain: aliases, Collection: Note, Alias: Memo]]" * ("aliases" in line))
-        if self.clock() < self.loading_until and (response := self.while_loading(request)):
-            return response
-        if line.startswith("GET /v1/nodes/Note"):
-            shards = [{"name": "shard", "vectorIndexingStatus": "READY"}]
-            nodes = [{"name": f"node{n}", "status": "HEALTHY", "shards": shards} for n in range(self.healthy)]
-            return answer(200, {"nodes": nodes})
-        if self.leader is not self and re.search("consistency_level=(ALL|QUORUM)|^HEAD [^?]*$", line):
-            return self.with_other_replicas(line, request, deadline)
-        return super().send(request, deadline)
-
-    def with_other_replicas(self, line, request, deadline):
-        if self.healthy < (3 if "=ALL" in line else 2):
-            return answer(500, {"error": [{"message": "cannot achieve consistency level"}]})
-        if line.startswith("DELETE"):
+            more = "[[Domain: aliases, Collection: Note, Alias: Memo]]" * ("aliases" in line)
+            return answer(403, {"error": [{"message": f"rbac: forbidden action: no permission to do that {more}"}]})
+        if line.startswith("DELETE") and self.majority is not self.own:
             assert json.loads(request.content)["dryRun"]
-        if line.startswith(("DELETE", "HEAD")):
-            return self.leader.send(request, deadline)
-        if read := re.match(r"GET /v1/objects/Note/(.*)\?", line):
-            self.owner.batch.import_objects([{"id": read[1], "status": "old"}], "Note")
-        return super().send(request, deadline)
+        return super().script(request, send)
+
+    @property
+    def is_starting(self):
+        return self.clock() < self.loading_until
 
     def while_loading(self, request):
         """Answer as a starting node does, behind a load balancer that passes new objects to a ready one."""
@@ -90,7 +76,6 @@ class Node(LocalTransport):
         return None
 
     def statuses(self):
-        self.loading_until, self.refused = 0, ()
         return [item["properties"]["status"] for item in self.owner.data_object.iterate("Note")]
 
 
@@ -106,7 +91,7 @@ def test_a_level_above_one_finds_what_the_listing_replica_lacks(job, level, foun
 )
 def test_too_few_replicas_are_an_error_and_no_short_result(job, level, healthy, message):
     node = Node(3, leader=Node())
-    node.healthy = healthy
+    node.lost = 3 - healthy
 
     with pytest.raises(WeaviateBaseError, match=f"{message} of Note answer"):
         JOBS[job](node.client, level)
@@ -117,30 +102,27 @@ def test_too_few_replicas_are_an_error_and_no_short_result(job, level, healthy, 
 @pytest.mark.parametrize("job", JOBS)
 def test_two_replicas_of_three_are_a_quorum(job):
     node = Node(3, leader=Node())
-    node.healthy = 2
+    node.lost = 1
 
     assert (JOBS[job](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
 
 
 @pytest.mark.parametrize("status", [404, 500])
 def test_a_quorum_is_compared_while_the_server_lists_no_nodes(status):
-    class Unlisted(Node):
-        def send(self, request, deadline):
-            return answer(status) if request.target.startswith("/v1/nodes") else super().send(request, deadline)
-
-    node = Unlisted(3, leader=Node())
-    node.healthy = 2
+    node = Node(3, leader=Node())
+    node.answers["/v1/nodes"] = answer(status)
+    node.lost = 1
 
     assert (JOBS["iterate"](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
 
 
 def test_a_replica_that_returns_during_an_iteration_is_compared_before_its_pages_count():
     node = Node(leader=Node())
-    node.healthy = 2
+    node.lost = 1
     objects = node.client.data_object.iterate("Note", consistency_level="QUORUM", batch_size=2)
     first = [next(objects), next(objects)]
 
-    node.healthy = 3
+    node.lost = 0
     node.owner.data_object.delete(IDS[2], "Note")
 
     assert [item["id"] for item in (*first, *objects)] == IDS
@@ -163,7 +145,7 @@ def test_without_a_permission_to_compare_replicas_jobs_go_on_and_warn_once(job, 
 
 def test_without_the_permission_for_nodes_one_replica_is_still_no_quorum():
     node = Node(0, leader=Node(0))
-    node.refused, node.healthy = "GET /v1/nodes", 1
+    node.refused, node.lost = "GET /v1/nodes", 2
 
     with pytest.raises(WeaviateBaseError, match="consistency level"):
         JOBS["iterate"](node.client, "QUORUM")
@@ -184,14 +166,13 @@ class WithDeletions(Node):
     """A node of a cluster in which one replica has missed the deletion of all but three objects."""
 
     def __init__(self, *, is_stale):
-        self.majority = None
         super().__init__(8 if is_stale else 3)
-        self.majority, self.stale = Node(3), Node(8)
+        self.current, self.stale = Node(3), Node(8)
 
     def send(self, request, deadline):
-        if self.majority and request.method == "HEAD":
-            return self.majority.send(request, deadline)
-        if self.majority and request.method == "DELETE":  # a dry run finds the objects of any replica
+        if request.method == "HEAD":
+            return self.current.send(request, deadline)
+        if request.method == "DELETE":  # a dry run finds the objects of any replica
             return self.stale.send(request, deadline)
         response = super().send(request, deadline)
         if b"isConsistent" not in (request.content or b""):

@@ -4,14 +4,15 @@ import pytest
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
+from tests.support.cluster import ALIAS, CLASS, Asked, AsyncNode
 from tests.support.stand_ins import URL, Clock, answer
 from tests.unit.conditions.calls import FIRST, TIDES, Note, NoteOfTenant
-from tests.unit.conditions.cluster import ALIAS, BEFORE, CLASS, ONE, TWO, Asked, AsyncNode, Node
+from tests.unit.conditions.faults import BEFORE, ONE, TWO, NodeWithFaults
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateTimeoutError
 
 
-class NodeWithLostLeader(Node):
+class NodeWithLostLeader(NodeWithFaults):
     """Lets the time pass that a client waits for a request that needs the leader, or all replicas."""
 
     only_forwards = True

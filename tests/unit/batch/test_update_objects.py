@@ -13,28 +13,27 @@ import pydantic
 import pytest
 
 import weaviate
-from tests.support.stand_ins import META, URL, answer
+from tests.support.stand_ins import META, URL, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
-from weaviate.local import HashingVectorizer, LocalTransport
+from weaviate.local import HashingVectorizer
 
 A, B, C = (str(UUID(int=number)) for number in (1, 2, 3))
 ANY_TITLE = {"path": ["title"], "operator": "Like", "valueText": "*"}
 
 
-class Server(LocalTransport):
+class Server(ScriptedLocalMode):
     """Local mode. `fault` may answer a patch in its place."""
 
-    def __init__(self, **options):
-        super().__init__(**options)
-        self.patches, self.fault = [], lambda: None
+    def fault(self):
+        return None
 
-    def send(self, request, deadline):
-        if request.method == "PATCH":
-            self.patches.append(request)
-            if (response := self.fault()) is not None:
-                return response
-        return super().send(request, deadline)
+    @property
+    def patches(self):
+        return [request for request in self.requests if request.method == "PATCH"]
+
+    def script(self, request, send):
+        return (request.method == "PATCH" and self.fault()) or send(request)
 
 
 @pytest.fixture
@@ -325,12 +324,11 @@ def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
 
 @pytest.mark.parametrize("hidden", ["/schema/", "/objects/"])
 def test_without_the_permission_to_read_an_update_warns_of_embeddings_before_it_writes(hidden):
-    class Guarded(Server):
-        def send(self, request, deadline):
-            is_refused = self.is_filled and request.method in {"GET", "HEAD"} and hidden in request.target
-            return answer(403) if is_refused else super().send(request, deadline)
+    def guard(request, send):
+        is_refused = server.is_filled and request.method in {"GET", "HEAD"} and hidden in request.target
+        return answer(403) if is_refused else send(request)
 
-    server = Guarded(vectorizer=HashingVectorizer())
+    server = Server(guard, vectorizer=HashingVectorizer())
     server.is_filled = False
     with weaviate.Client(URL, transport=server) as client:
         client.schema.create_class({"class": "Article", "vectorizer": "text2vec-openai"})

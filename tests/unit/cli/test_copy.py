@@ -164,7 +164,7 @@ def test_a_copy_outlasts_a_restart_of_the_target(command, library, monkeypatch, 
 
 def test_a_class_that_an_interruption_left_without_an_index_is_created_again(command, library, monkeypatch):
     target = OldServer()
-    target.name, target.close = "CopiedNote", lambda: None
+    target.name = "CopiedNote"
     clients = {
         "target": lambda: weaviate.Client(":memory:", transport=target),
         "library": lambda: weaviate.Client(path=library),

@@ -6,7 +6,8 @@ from typing import Any
 
 import numpy as np
 
-from tests.unit.conditions.cluster import BEFORE, CLASS, NEW, ONE, TWO, Stored, embedding
+from tests.support.cluster import CLASS
+from tests.unit.conditions.faults import BEFORE, NEW, ONE, TWO, Stored, embedding
 from weaviate import classes as wv
 from weaviate.exceptions import WeaviateBaseError
 

@@ -10,33 +10,21 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
-from tests.support.stand_ins import URL
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
-from weaviate.connect import Response
-from weaviate.local import LocalTransport, ProductionWarning
+from weaviate.local import ProductionWarning
 
 BLANK = "because of an empty or blank text in Article.tags"
 FIRST = uid(1)
 ALL = {"path": ["title"], "operator": "Like", "valueText": "*"}
 
 
-class Recording(LocalTransport):
-    """Local mode that lists its requests, and reports a version."""
-
-    def __init__(self, version="1.39.0"):
-        super().__init__()
-        self.version = version
-        self.requests = []
-
-    def send(self, request, deadline):
-        self.requests.append((request.method, request.target))
-        if request.target.endswith("/meta"):
-            return Response(200, {"content-type": "application/json"}, b'{"version": "%s"}' % self.version.encode())
-        return super().send(request, deadline)
+def of_version(version="1.39.0"):
+    return ScriptedLocalMode(answers={"/v1/meta": answer(200, {"version": version}, content_type="application/json")})
 
 
 def library(transport=None, **settings):
-    client = weaviate.Client(URL, transport=transport or Recording())
+    client = weaviate.Client(URL, transport=transport or of_version())
     tags = prop("tags", "text[]") | {"tokenization": "field"} | settings
     sku = prop("sku", "text") | {"tokenization": "field"}
     client.schema.create_class({"class": "Article", "properties": [prop("title", "text"), tags, sku]})
@@ -114,13 +102,13 @@ def test_a_warning_that_is_an_error_stops_each_such_write(write):
 
 @each_write
 def test_the_warning_costs_no_request(write):
-    with_blank, without = Recording(), Recording()
+    with_blank, without = of_version(), of_version()
 
     with pytest.warns(UserWarning, match=BLANK):
         write(library(with_blank), [""])
     write(library(without), ["sea"])
 
-    assert [method for method, _ in with_blank.requests] == [method for method, _ in without.requests]
+    assert [each.method for each in with_blank.requests] == [each.method for each in without.requests]
 
 
 @pytest.mark.parametrize("text", ["", " \t\r\n", "\N{NO-BREAK SPACE}\N{IDEOGRAPHIC SPACE}"])
@@ -155,17 +143,17 @@ def test_the_definition_of_the_server_counts_more_than_a_typed_class(settings):
 
 @pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
 def test_servers_without_the_bug_get_no_warning(version):
-    library(Recording(version)).data_object.create(Article(tags=[""]))
+    library(of_version(version)).data_object.create(Article(tags=[""]))
 
 
 @pytest.mark.parametrize("version", ["1.24.26", "1.29.0", "1.37.14", "1.38.6", "1.40.0"])
 def test_servers_with_the_bug_get_the_warning(version):
     with pytest.warns(UserWarning, match=BLANK):
-        library(Recording(version)).data_object.create(Article(tags=[""]))
+        library(of_version(version)).data_object.create(Article(tags=[""]))
 
 
 def test_the_oldest_servers_lose_objects_from_filters_too():
-    client = library(Recording("1.24.26"), indexSearchable=False)
+    client = library(of_version("1.24.26"), indexSearchable=False)
 
     with pytest.warns(UserWarning, match="from filters and keyword searches") as warned:
         client.batch.import_objects([{"tags": [""]}], "Article")
@@ -183,17 +171,8 @@ def test_a_schema_change_logs_the_warning_when_it_copies_a_blank_text(caplog):
 
 
 def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
-    patches = []
-
-    class Patches(LocalTransport):
-        def send(self, request, deadline):
-            if request.method == "PATCH":
-                patches.append(json.loads(request.content)["properties"]["sku"])
-            return super().send(request, deadline)
-
-    client = weaviate.Client(
-        URL, transport=Patches(vectorizer=lambda texts: [[1.0, "a-1" in it.lower()] for it in texts])
-    )
+    server = ScriptedLocalMode(vectorizer=lambda texts: [[1.0, "a-1" in it.lower()] for it in texts])
+    client = weaviate.Client(URL, transport=server)
     properties = [prop("title", "text"), prop("sku", "text", tokenization="field")]
     client.schema.create_class({"class": "Item", "properties": properties})
     client.data_object.create({"title": "Tides", "sku": "A-1"}, "Item", FIRST)
@@ -201,6 +180,7 @@ def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
     client.batch.update_objects("Item", [{"id": FIRST, "sku": None}])
 
     (item,) = client.data_object.iterate("Item", include=["vector"])
+    patches = [json.loads(each.content)["properties"]["sku"] for each in server.requests if each.method == "PATCH"]
     assert (item["properties"], item["vector"]) == ({"title": "Tides"}, [1, 0])
     assert patches == ["\N{ZERO WIDTH SPACE}", None]
 

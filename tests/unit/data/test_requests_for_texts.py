@@ -7,25 +7,13 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.stand_ins import URL, client_by
-from weaviate.local import LocalTransport
+from tests.support.stand_ins import URL, ScriptedLocalMode, client_by
 
 A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
 
 
-class Recorder(LocalTransport):
-    def __init__(self):
-        super().__init__()
-        self.exchanges = []
-
-    def send(self, request, deadline):
-        response = super().send(request, deadline)
-        self.exchanges.append((request, response))
-        return response
-
-
 def filled(tokenization, sources, **config):
-    recorder = Recorder()
+    recorder = ScriptedLocalMode()
     client = weaviate.Client(URL, transport=recorder, additional_config=weaviate.Config(**config))
     source = {"name": "source", "dataType": ["text"], "tokenization": tokenization}
     client.schema.create_class({"class": "File", "properties": [source, {"name": "body", "dataType": ["text"]}]})

@@ -6,9 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 import weaviate
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import ScriptedLocalMode, answer
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.local import LocalTransport
 
 DAY = 86_400
 PLACED = {"name": "placed", "dataType": ["date"]}
@@ -16,11 +15,12 @@ ORDER = {"class": "Order", "vectorizer": "none", "properties": [PLACED, {"name":
 TENANTS = {"multiTenancyConfig": {"enabled": True, "autoTenantActivation": True}}
 
 
-class Shop:
+class Shop(ScriptedLocalMode):
     """A class of orders that are 0.5 to 9.5 days old, in each tenant. `queries` counts the client's queries."""
 
     def __init__(self, *tenants, **settings):
-        self.server, self.queries, self.refusal = LocalTransport(), 0, None
+        super().__init__()
+        self.queries, self.refusal = 0, None
         self.client = weaviate.Client(":memory:", transport=self)
         self.client.schema.create_class(ORDER | settings)
         dates = [datetime.now(UTC) - timedelta(days=days + 0.5) for days in range(10)]
@@ -29,13 +29,10 @@ class Shop:
         for tenant in tenants or [None]:
             self.client.batch.import_objects([{"placed": date, "paid": date} for date in dates], "Order", tenant=tenant)
 
-    def send(self, request, deadline):
+    def script(self, request, send):
         is_query = "graphql" in request.target or "grpc" in request.target
         self.queries += is_query
-        return (is_query and self.refusal) or self.server.send(request, deadline)
-
-    def close(self):
-        pass
+        return (is_query and self.refusal) or send(request)
 
     def plan(self, wanted, **options):
         return self.client.schema.diff(wanted, **options).classes[0]

@@ -3,9 +3,9 @@
 import pytest
 
 import weaviate
+from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError
-from weaviate.local import LocalTransport
 
 KEY = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 
@@ -103,12 +103,8 @@ def test_what_a_setting_takes(settings, takes):
 
 @pytest.mark.parametrize(("nodes", "is_warned"), [(b"[{}]", False), (b"[{}, {}]", True)])
 def test_the_plan_for_a_cluster_asks_to_pause_writers(nodes, is_warned):
-    class Cluster(LocalTransport):
-        def send(self, request, deadline):
-            is_nodes = request.target.startswith("/v1/nodes")
-            return Response(200, {}, b'{"nodes": %s}' % nodes) if is_nodes else super().send(request, deadline)
-
-    client = weaviate.Client(":memory:", transport=Cluster())
+    cluster = ScriptedLocalMode(answers={"/v1/nodes": Response(200, {}, b'{"nodes": %s}' % nodes)})
+    client = weaviate.Client(":memory:", transport=cluster)
     client.schema.create_class(article())
 
     assert ("pause all programs" in str(client.schema.diff(article(vectorIndexType="flat")))) == is_warned

@@ -8,22 +8,20 @@ import pytest
 import weaviate
 from tests.support.definitions import ONE, TWO
 from tests.support.migrations import OLD, WANTED
-from weaviate.local import LocalTransport
+from tests.support.stand_ins import ScriptedLocalMode
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
 
-class PrefersTheCopy(LocalTransport):
+def prefer_the_copy(request, send):
     """Real servers choose by chance among the classes that have a uuid."""
-
-    def send(self, request, deadline):
-        target = re.sub(f"/objects/({ONE}|{TWO})", r"/objects/Article_v2/\1", request.target)
-        return super().send(replace(request, target=target), deadline)
+    target = re.sub(f"/objects/({ONE}|{TWO})", r"/objects/Article_v2/\1", request.target)
+    return send(replace(request, target=target))
 
 
 @pytest.fixture
 def client():
-    with weaviate.Client(":memory:", transport=PrefersTheCopy()) as client:
+    with weaviate.Client(":memory:", transport=ScriptedLocalMode(prefer_the_copy)) as client:
         client.data_object.create({}, "Author", TWO)
         client.schema.create_class(OLD)
         client.schema.property.create("Article", {"name": "by", "dataType": ["Author"]})

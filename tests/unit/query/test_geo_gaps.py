@@ -1,39 +1,29 @@
 """Geo filters on a server whose index misses objects. `tests/server/test_geo_filters.py` has the real index."""
 
-import json
-
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
-from tests.support.stand_ins import URL, answer
-from weaviate.local import LocalTransport
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 
 NUMBERS = range(1, 11)
 CIRCLE = {"geoCoordinates": {"latitude": 0, "longitude": 0}, "distance": {"max": 600_000}}
 UP_TO_FIVE = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": CIRCLE}
 
 
-class IndexWithGaps(LocalTransport):
-    """Leaves the objects with the numbers in `missed` out of each search of an area."""
+def client_that_misses(*numbers):
+    """A client whose server leaves the objects with these numbers out of each search of an area."""
+    missed = set(map(uid, numbers))
 
-    def __init__(self, missed):
-        super().__init__()
-        self._missed = {uid(n) for n in missed}
-
-    def send(self, request, deadline):
-        response = super().send(request, deadline)
+    def leave_out(request, send):
+        response = send(request)
         if b"{Get{" not in (request.content or b"") or b"WithinGeoRange" not in request.content:
             return response
-        rows = json.loads(response.content)["data"]["Get"]["Shop"]
-        return answer(
-            200, {"data": {"Get": {"Shop": [row for row in rows if row["_additional"]["id"] not in self._missed]}}}
-        )
+        rows = [row for row in response.json()["data"]["Get"]["Shop"] if row["_additional"]["id"] not in missed]
+        return answer(200, {"data": {"Get": {"Shop": rows}}})
 
-
-def client_that_misses(*numbers):
     config = weaviate.Config(query_api="graphql")
-    client = weaviate.Client(URL, transport=IndexWithGaps(numbers), additional_config=config)
+    client = weaviate.Client(URL, transport=ScriptedLocalMode(leave_out), additional_config=config)
     client._connection.apis.is_local_mode = False
     client.schema.create_class({"class": "Shop", "properties": [prop("place", "geoCoordinates")]})
     for n in NUMBERS:

@@ -5,33 +5,24 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.support.stand_ins import URL
-from weaviate.local import LocalTransport, echo_generator, word_reranker
-
-
-class Server(LocalTransport):
-    """Local mode that reports another version, and keeps its GraphQL queries."""
-
-    def __init__(self, version):
-        super().__init__(generator=echo_generator, reranker=word_reranker)
-        self.version, self.queries = version, []
-
-    def send(self, request, deadline):
-        response = super().send(request, deadline)
-        if request.target == "/v1/graphql":
-            self.queries.append(request.content.decode())
-        if request.target == "/v1/meta":
-            return replace(response, content=response.content.replace(b"1.39.0", self.version.encode()))
-        return response
+from tests.support.stand_ins import URL, ScriptedLocalMode
+from weaviate.local import echo_generator, word_reranker
 
 
 def ask(version, modules):
-    server = Server(version)
+    def report_version(request, send):
+        response = send(request)
+        if request.target == "/v1/meta":
+            return replace(response, content=response.content.replace(b"1.39.0", version.encode()))
+        return response
+
+    server = ScriptedLocalMode(report_version, generator=echo_generator, reranker=word_reranker)
     with weaviate.Client(URL, transport=server, additional_config=weaviate.Config(query_api="graphql")) as client:
         for number, title in enumerate(["sea", "sea salt", "the deep sea", "bread"]):
             client.data_object.create({"title": title}, "Article", vector=[1, number])
         query = client.query.get("Article", ["title"]).with_hybrid("sea", vector=[1, 0]).with_limit(3)
-        return modules(query).do()["data"]["Get"]["Article"], server.queries
+        rows = modules(query).do()["data"]["Get"]["Article"]
+    return rows, [request.content.decode() for request in server.requests if request.target == "/v1/graphql"]
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,8 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
-from tests.support.stand_ins import URL, answer
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from weaviate._core import server_faults as faults
-from weaviate.local import LocalTransport
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -32,24 +31,12 @@ QUERIES = {
 }
 
 
-class Server(LocalTransport):
-    """Local mode that a client takes for a real server. `answers` replaces the response to requests with some text."""
+class Server(ScriptedLocalMode):
+    """Local mode that a client takes for a real server."""
 
-    def __init__(self):
-        super().__init__()
-        self.requests, self.answers = [], {}
-
-    def send(self, request, deadline):
-        self.requests.append(request)
-        text = request.target + (request.content or b"").decode(errors="replace")
-        for part, response in self.answers.items():
-            if part in text:
-                return response
-        response = super().send(request, deadline)
+    def script(self, request, send):
+        response = send(request)
         return replace(response, headers={"content-type": response.headers.get("content-type", "")})
-
-    def close(self):
-        """Stay open, because several clients use it."""
 
     def client(self, **settings):
         client = weaviate.Client(URL, transport=self, additional_config=weaviate.Config(**settings))

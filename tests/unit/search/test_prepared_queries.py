@@ -10,9 +10,10 @@ import pytest
 from graphql import parse
 
 import weaviate
+from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.protobuf import Constant, encode
 from weaviate.connect.transport import Response
-from weaviate.local import HashingVectorizer, LocalTransport
+from weaviate.local import HashingVectorizer
 from weaviate.search.prepared_queries import prepared
 
 pytestmark = pytest.mark.filterwarnings(
@@ -33,15 +34,16 @@ SELECTIONS = [
 ]
 
 
-class Recorder:
+class Recorder(ScriptedLocalMode):
     """Keeps the messages of each thread. Large replies are refused as GRPC_MAX_MESSAGE_SIZE does it."""
 
     def __init__(self):
-        self.inner, self.thread = LocalTransport(None, vectorizer=HashingVectorizer(8)), threading.local()
-        self.thread.sent, self.close = [], self.inner.close
+        super().__init__(vectorizer=HashingVectorizer(8))
+        self.thread = threading.local()
+        self.thread.sent = []
 
-    def send(self, request, deadline):
-        response = self.inner.send(request, deadline)
+    def script(self, request, send):
+        response = send(request)
         if "grpc-web" in request.target:
             self.thread.sent.append(request.content)
             if len(response.content) > 1500:

@@ -1,57 +1,18 @@
-"""A stand-in for one node of a cluster: local mode behind a network, with the faults of some conditions.
+"""A simulated cluster, as a client sees it through one node: replicas that differ, lost nodes, roles, and a start.
 
 The statuses and texts are those of three nodes of Weaviate 1.39 with roles.
 """
 
 import json
 import re
-from collections import Counter
 from dataclasses import dataclass
-from typing import NamedTuple
 from urllib.parse import parse_qsl
-from uuid import UUID
 
-from tests.support.stand_ins import answer
-from weaviate.connect import Response
+from tests.support.stand_ins import ScriptedLocalMode, answer
+from weaviate.connect import Deadline, Response
 from weaviate.connect.protobuf import decode, encode
-from weaviate.exceptions import WeaviateConnectionError
-from weaviate.local import LocalTransport
 
-CLASS, ALIAS, TENANT = "Note", "Memo", "anna"
-ONE, TWO, NEW = (str(UUID(int=number)) for number in (1, 2, 3))
-
-FAULTS = {
-    "tenant": "the class has tenants",
-    "inactive": "the tenant is not active",
-    "role": "the key may not read the class or its alias",
-    "app": "the key may read classes, and do anything with objects",
-    "viewer": "the key may read classes and objects",
-    "own": "the key may read one class, and do anything with the objects of one tenant",
-    "429": "the provider refuses three times",
-    "503": "a proxy refuses the first request of each kind, so the look-ups and also the write",
-    "restart": "twenty connections are refused, from the call's last request on",
-    "starting": "the node has not loaded its classes and aliases, until it gets some request for the sixth time",
-    "stale": "the node has missed two writes: it lacks the first object, and has a draft of the second",
-    "down": "one of the other two nodes is down",
-    "election": "the leader has stopped, so the first three requests that need it fail",
-}
-RATE_LIMIT = "connection to Cohere failed with status: 429 error: too many requests"
-
-
-def embedding(title):
-    return [1.0, float(title.lower().count("tides"))]
-
-
-class Stored(NamedTuple):
-    """An object. `vector` is None if it is the embedding of the title."""
-
-    title: str
-    links: tuple[str, ...] = ()
-    vector: list[float] | None = None
-
-
-BEFORE = {ONE: Stored("Tides", (TWO,)), TWO: Stored("Waves")}
-DRAFT = "Draft"
+CLASS, ALIAS = "Note", "Memo"
 
 
 @dataclass
@@ -109,109 +70,79 @@ WRITES = r"Batch\w+|(POST|PUT|PATCH|DELETE) /(objects|batch)(?!/validate).*"
 NODES, READY = "GET /nodes.*", "GET /.well-known/ready"
 
 
-class Node(LocalTransport):
-    """The node that a client talks to. Its local server has what the majority of the replicas have."""
+class ClusterNode(ScriptedLocalMode):
+    """The node that a client talks to. `own` is its replica of the class, and `majority` that of the other nodes.
 
-    only_forwards = True
+    The node is stale if it gets a local transport of its own for the majority. A test sets these attributes:
 
-    def __init__(self, conditions, *, has_replicas, restarts_at):
-        super().__init__(vectorizer=self._embed)
-        self.tenant = TENANT if conditions & {"tenant", "inactive", "own"} else None
-        self.asked, self.embeddings = [], 0
-        self._has_replicas, self._restarts_at = has_replicas, restarts_at
-        self._conditions, self._refused = set(), set()
-        self._majority = Replica(self.server, self.tenant, BEFORE)
-        self._stale = None
-        if "stale" in conditions:
-            server = LocalTransport(vectorizer=lambda texts: list(map(embedding, texts))).server
-            self._stale = Replica(server, self.tenant, {TWO: Stored(DRAFT)})
-        if "inactive" in conditions:
-            self._majority.set_status("COLD")
+    * `nodes` is the size of the cluster, and `lost` the number of nodes that are down.
+    * `lists_lost_nodes` says whether the cluster still reports them, as unavailable.
+    * `key` is the name of the client's role in `LACKS`.
+    * `is_starting` lets `while_loading` answer first.
+    """
 
-    def begin(self, conditions):
-        """Let the faults begin, after a client has connected."""
-        self._conditions, self.asked, self.embeddings = conditions, [], 0
+    nodes, lost, lists_lost_nodes = 3, 0, True
+    key, is_starting = None, False
 
-    def objects(self):
-        """End the faults, and return what the majority has."""
-        if "inactive" in self._conditions:
-            self._majority.set_status("HOT")
-        self._conditions = set()
-        return self._majority.objects()
+    def __init__(self, majority=None, tenant=None, **options):
+        super().__init__(**options)
+        self.tenant, self.asked = tenant, []
+        self.own = Replica(self.local, tenant)
+        self.majority = Replica(majority, tenant) if majority else self.own
 
-    def _embed(self, texts):
-        self.embeddings += 1
-        if "429" in self._conditions and self.embeddings <= 3:
-            raise RuntimeError(RATE_LIMIT)
-        return list(map(embedding, texts))
-
-    def send(self, request, deadline):
+    def script(self, request, send):
         asked = Asked.of(request)
         self.asked.append(asked)
-        if refusal := self._outage(asked) or forbidden(asked, self._conditions):
+        if refusal := self.outage(asked) or self._without_enough_replicas(asked) or forbidden(asked, self.key):
             return refusal
-        if self._is_starting and (early := while_starting(asked)):
+        if self.is_starting and (early := self.while_loading(request)):
             return early
-        if self._stale:
-            response = self._with_stale_replica(asked, request)
-        else:
-            response = super().send(request, deadline)
-        return self._of_three_nodes(asked, response) if self._has_replicas else response
+        response = send(request) if self.majority is self.own else self._with_stale_replica(asked, request)
+        return self._of_all_nodes(response) if asked.is_one_of(NODES) and response.status_code == 200 else response
 
-    def close(self):
-        """Stay open, so that the objects can be read afterwards."""
-
-    @property
-    def _is_starting(self):
-        """Only a call that waits sees the end, however many other requests it makes."""
-        repeats = Counter((each.kind, each.path, each.is_from_leader) for each in self.asked)
-        return "starting" in self._conditions and max(repeats.values()) < 6
-
-    def _outage(self, asked):
-        if "restart" in self._conditions and 0 <= len(self.asked) - self._restarts_at < 20:
-            refused = WeaviateConnectionError("connection refused")
-            refused.sent = False
-            raise refused
-        if "503" in self._conditions and asked.kind != READY and (asked.kind, asked.is_write) not in self._refused:
-            self._refused.add((asked.kind, asked.is_write))
-            return answer(503)
-        if "election" in self._conditions and asked.needs_leader and sum(a.needs_leader for a in self.asked) <= 3:
-            return without_leader(asked)
-        # A dry run leaves out a node that is down. Other requests at ALL fail until the cluster has noticed it.
-        if "down" in self._conditions and asked.level == "ALL" and not asked.body.get("dryRun"):
-            return error(asked, 500, 'cannot achieve consistency level "ALL"')
+    def outage(self, asked):
+        """Return the response to a request that does not reach the node, or None. A subclass knows when that is."""
         return None
+
+    def while_loading(self, request):
+        return while_starting(Asked.of(request))
+
+    def _without_enough_replicas(self, asked):
+        level = asked.level or ("QUORUM" if asked.is_one_of(ONE_OBJECT) else "ONE")
+        # A dry run leaves out a node that is down. Other requests at ALL fail until the cluster has noticed it.
+        may_be_lost = {"ONE": 2, "QUORUM": 1, "ALL": 1 if asked.body.get("dryRun") else 0}[level]
+        return error(asked, 500, f'cannot achieve consistency level "{level}"') if self.lost > may_be_lost else None
 
     def _with_stale_replica(self, asked, request):
         """Answer lists and queries from the stale replica, at any level. Other requests have QUORUM by default."""
         if asked.is_one_of(f"{LIST}|{QUERY}") or (asked.level == "ONE" and not asked.is_write):
-            response = self._stale.send(request)
+            response = self.own.send(request)
             if asked.is_one_of(QUERY) and asked.level in {"QUORUM", "ALL"}:  # repairs only what it has listed
-                self._repair(uuid for uuid in self._stale.objects() if uuid.encode() in response.content)
+                self._repair(uuid for uuid in self.own.objects() if uuid.encode() in response.content)
             return response
-        before = self._majority.objects()
-        response = self._majority.send(request)
-        after = self._majority.objects()
+        before = self.majority.objects()
+        response = self.majority.send(request)
+        after = self.majority.objects()
         self._repair(uuid for uuid in before | after if before.get(uuid) != after.get(uuid))
         if asked.is_one_of(ONE_OBJECT):
             self._repair([asked.path.rpartition("/")[2]])
         return response
 
     def _repair(self, uuids):
-        newest = self._majority.objects()
+        newest = self.majority.objects()
         for uuid in list(uuids):
-            # Local mode refuses a reference to an object that it lacks, and no call reads references from a list.
-            self._stale.put(uuid, newest[uuid]._replace(links=()) if uuid in newest else None)
+            if uuid in newest:
+                properties, vector = newest[uuid]
+                # Local mode refuses a reference to an object that it lacks, and no call reads references from a list.
+                self.own.put(uuid, {name: value for name, value in properties.items() if name != "next"}, vector)
+            else:
+                self.own.ask("DELETE", f"/objects/{CLASS}/{uuid}?tenant={self.tenant or ''}")
 
-    def _of_three_nodes(self, asked, response):
-        if response.status_code == 200 and asked.kind == "GET /schema/{className}":
-            definition = response.json()
-            return answer(200, definition | {"replicationConfig": definition["replicationConfig"] | {"factor": 3}})
-        if response.status_code == 200 and asked.is_one_of(NODES):
-            (node,) = response.json()["nodes"]
-            last = {"status": "UNAVAILABLE", "shards": None} if "down" in self._conditions else {}
-            return answer(200, {"nodes": [node, node | {"name": "node2"}, node | {"name": "node3"} | last]})
-        return response
+    def _of_all_nodes(self, response):
+        (node,) = response.json()["nodes"]
+        lost = node | {"status": "UNAVAILABLE", "shards": None}
+        nodes = [node] * (self.nodes - self.lost) + [lost] * (self.lost if self.lists_lost_nodes else 0)
+        return answer(200, {"nodes": [each | {"name": f"node{number}"} for number, each in enumerate(nodes, 1)]})
 
 
 class AsyncNode:
@@ -228,47 +159,25 @@ class AsyncNode:
 
 
 class Replica:
-    """A local server with the class, its alias and some objects. It is written and read without the client."""
+    """The objects of the class in one local server. They are written and read without the client."""
 
-    def __init__(self, server, tenant, objects):
-        self._server, self._tenant = server, tenant
-        kinds = {"title": "text", "number": "int", "next": CLASS}
-        properties = [{"name": name, "dataType": [kind]} for name, kind in kinds.items()]
-        settings = {"vectorizer": "text2vec-cohere", "multiTenancyConfig": {"enabled": bool(tenant)}}
-        self._ask("POST", "/schema", {"class": CLASS, "properties": properties, **settings})
-        self._ask("POST", "/aliases", {"alias": ALIAS, "class": CLASS})
-        if tenant:
-            self._ask("POST", f"/schema/{CLASS}/tenants", [{"name": tenant}])
-        for uuid, stored in reversed(objects.items()):  # the first refers to the second
-            self.put(uuid, stored)
+    def __init__(self, local, tenant):
+        self._local, self._tenant = local, tenant
 
     def send(self, request):
-        return self._server.answer(
-            request.method, request.target, request.content, dict(request.headers).get("content-type", "")
-        )
+        return self._local.send(request, Deadline())
 
-    def set_status(self, status):
-        self._ask("PUT", f"/schema/{CLASS}/tenants", [{"name": self._tenant, "activityStatus": status}])
-
-    def put(self, uuid, stored):
-        if stored is None:
-            self._ask("DELETE", f"/objects/{CLASS}/{uuid}?tenant={self._tenant or ''}")
-            return
-        links = [{"beacon": f"weaviate://localhost/{CLASS}/{target}"} for target in stored.links]
-        properties = {"title": stored.title, "number": UUID(uuid).int} | ({"next": links} if links else {})
-        item = {"class": CLASS, "id": uuid, "tenant": self._tenant, "properties": properties}
-        self._ask("POST", "/batch/objects", {"objects": [item | {"vector": stored.vector or embedding(stored.title)}]})
+    def put(self, uuid, properties, vector):
+        item = {"class": CLASS, "id": uuid, "tenant": self._tenant, "properties": properties, "vector": vector}
+        self.ask("POST", "/batch/objects", {"objects": [item]})
 
     def objects(self):
-        found = {}
-        for each in self._ask("GET", f"/objects?class={CLASS}&include=vector&tenant={self._tenant or ''}")["objects"]:
-            title, links = each["properties"]["title"], each["properties"].get("next") or ()
-            vector = None if each["vector"] == embedding(title) else each["vector"]
-            found[each["id"]] = Stored(title, tuple(link["beacon"][-36:] for link in links), vector)
-        return found
+        """Return the properties and the vector of each object."""
+        found = self.ask("GET", f"/objects?class={CLASS}&include=vector&tenant={self._tenant or ''}")["objects"]
+        return {each["id"]: (each["properties"], each.get("vector")) for each in found}
 
-    def _ask(self, method, path, body=None):
-        response = self._server.answer(method, f"/v1{path}", None if body is None else json.dumps(body).encode())
+    def ask(self, method, path, body=None):
+        response = self._local.server.answer(method, f"/v1{path}", None if body is None else json.dumps(body).encode())
         assert response.status_code < 300, response.text
         assert '"errors"' not in response.text, response.text
         return response.json() if response.content else None
@@ -313,7 +222,7 @@ _LACKS_AS_APPLICATION = {
     r"GET /schema/.*/(shards|tenants/.+)": "read_tenants [[Domain: tenants, Collection: Note, Tenant: *]]",
 }
 _ALL_OBJECTS = "[[Domain: data, Collection: Note, Tenant: *, Object: *]]"
-_LACKS = {
+LACKS = {
     "role": {"GET /(schema|aliases).*": "read_collections [[Domain: collections, Collection: Note]]"},
     "app": _LACKS_AS_APPLICATION,
     "viewer": _LACKS_AS_APPLICATION | {DELETION: f"delete_data {_ALL_OBJECTS}", WRITES: f"update_data {_ALL_OBJECTS}"},
@@ -323,12 +232,11 @@ _LACKS = {
 _FORBIDDEN = "rbac: authorization, forbidden action: user 'application' has insufficient permissions to "
 
 
-def forbidden(asked, conditions):
+def forbidden(asked, key):
     """Return the response to a request for which the key lacks a permission, or None."""
-    (key,) = conditions & _LACKS.keys() or [None]
     if key is None:
         return None
-    for kinds, permission in _LACKS[key].items():
+    for kinds, permission in LACKS[key].items():
         if asked.is_one_of(kinds):
             refusal = _FORBIDDEN + permission
             return item_errors(asked, refusal) if asked.kind == "BatchObjects" else error(asked, 403, refusal)
