@@ -21,6 +21,7 @@ import pytest
 
 from tests.support import parts, ray_cluster, servers
 from tests.support.parts import versions_for
+from tests.support.paths import ROOT
 from tests.support.servers import ServerFactory
 from tests.support.shared_work import build_once
 
@@ -29,7 +30,6 @@ if TYPE_CHECKING:
 
     from pytest_timeout import Settings
 
-ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").replace("newest", servers.NEWEST).split(",")
 RUNNING = pytest.StashKey[dict[tuple[str, frozenset[tuple[str, str]]], servers.Server]]()
 SETTINGS_OF_BACK_ENDS = ({}, {"DISABLE_GRAPHQL": "true"}, servers.CLOUD_SETTINGS)

@@ -9,7 +9,6 @@ import sys
 import threading
 from functools import cached_property, partial
 from importlib import import_module
-from pathlib import Path
 from types import FunctionType
 from typing import TypeVar
 
@@ -18,12 +17,12 @@ from playwright.sync_api import sync_playwright
 from sphinx.util.inventory import InventoryFile
 
 import weaviate
+from tests.support.paths import ROOT
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
 pytestmark = [pytest.mark.tools, pytest.mark.large_package]
 
-ROOT = Path(__file__).parents[2]
 MODULES = [
     *("weaviate", "weaviate.auth", "weaviate.backup", "weaviate.batch", "weaviate.classes", "weaviate.classification"),
     *("weaviate.cluster", "weaviate.config", "weaviate.connect", "weaviate.contextionary", "weaviate.data"),

@@ -1,15 +1,14 @@
 """v3 programs run unchanged, and mypy and pyright with their default settings accept them and all documented examples."""
 
 import json
-import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 import weaviate
 from tests.support.pages import PAGES, blocks, write_library, write_memories
 from tests.support.paths import ROOT
+from tests.support.tools import output_of
 from tests.support.v3_programs import PROGRAMS, create_classes, functions
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer
@@ -62,16 +61,6 @@ def folder(tmp_path_factory):
     return folder
 
 
-def check(folder, tool, *arguments):
-    """Run a type checker on the folder, as a user of the package would."""
-    command = Path(sys.executable).with_name(tool)
-    if not command.exists():
-        pytest.skip(f"{tool} is not installed next to this Python")
-    finished = subprocess.run([command, *arguments, "."], cwd=folder, capture_output=True, text=True, check=False)
-    assert finished.stdout, finished.stderr
-    return finished.stdout
-
-
 @pytest.mark.tools
 def test_mypy_accepts_every_program_and_example(folder):
     pytest.importorskip("mypy")
@@ -85,7 +74,7 @@ def test_pyright_accepts_every_program_and_example(folder):
     settings = {"typeCheckingMode": "standard", "reportUndefinedVariable": False}
     (folder / "pyrightconfig.json").write_text(json.dumps(settings))
 
-    output = check(folder, "basedpyright", "--pythonpath", sys.executable)
+    output = output_of("basedpyright", "--pythonpath", sys.executable, ".", cwd=folder)
 
     assert output.startswith("0 errors"), output
 

@@ -8,11 +8,12 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.paths import ROOT
+
 from .processes import serving
 
 pytestmark = pytest.mark.tools
 
-ROOT = Path(__file__).parents[2]
 PROGRAM = Path(__file__).with_name("v3_program.py")
 
 

@@ -7,14 +7,12 @@ import subprocess
 import sys
 import zipfile
 from importlib.metadata import Distribution
-from pathlib import Path
 
 import pytest
 
 import weaviate
 from beside.hatch_build import Renamer
-
-ROOT = Path(__file__).parents[2]
+from tests.support.paths import ROOT
 
 
 @pytest.fixture(scope="module")

@@ -4,9 +4,9 @@ import ast
 import re
 import sys
 import tomllib
-from pathlib import Path
 
-ROOT = Path(__file__).parents[2]
+from tests.support.paths import ROOT
+
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
 
 DISTRIBUTIONS = {"google": "protobuf", "graphql": "graphql-core", "grpc": "grpcio", "grpc_tools": "grpcio-tools"}

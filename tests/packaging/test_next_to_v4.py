@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 
-ROOT = Path(__file__).parents[2]
 PYTHON = ROOT / ".venv-beside" / "bin" / "python"
 APPLICATION = Path(__file__).with_name("application")
 ON_ANY_SERVER = ("check_both_clients.py", "check_official_client.py")

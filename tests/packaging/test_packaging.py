@@ -16,8 +16,8 @@ from ruamel.yaml import YAML
 
 from tests.support import architecture
 from tests.support.architecture import source_folders
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parents[2]
 PACKAGES = {
     "weaviate": ROOT / "weaviate",
     "weaviate_rest": ROOT / "generated" / "weaviate_rest",

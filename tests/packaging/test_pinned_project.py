@@ -5,17 +5,16 @@ import re
 import subprocess
 import sys
 import venv
-from pathlib import Path
 
 import pytest
 from uv import find_uv_bin
 
 from tests.support.pages import blocks
+from tests.support.paths import ROOT
 from weaviate.local import serve
 
 pytestmark = pytest.mark.tools
 
-ROOT = Path(__file__).parents[2]
 PIN = "weaviate-client==3.23.1"
 [(_, SWITCH)] = blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))
 PYPROJECT = f"""\

@@ -21,6 +21,7 @@ from uuid import uuid4
 import pytest
 
 import weaviate
+from tests.search import modules
 from tests.support import local_mode
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import classes_like
@@ -241,3 +242,10 @@ def name(client, back_end, request, monkeypatch):
             client.rest.aliases.delete(item.alias)
     for each in classes_like(client, name):
         client.schema.delete_class(each)
+
+
+@pytest.fixture(scope="module")
+def providers():
+    calls = []
+    with modules.serving(calls) as url:
+        yield url, calls

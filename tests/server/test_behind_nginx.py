@@ -44,13 +44,6 @@ def nginx(upstream, rule, folder):
             process.terminate()
 
 
-@pytest.fixture(scope="module")
-def providers():
-    calls = []
-    with modules.serving(calls) as url:
-        yield url, calls
-
-
 @pytest.mark.parametrize("passed", RULES)
 def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, passed, tmp_path):
     address, calls = providers

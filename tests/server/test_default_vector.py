@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import pytest
 
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows, uid
 
 pytestmark = [pytest.mark.since("1.39"), pytest.mark.not_for("file", "reopened", reason="the same as memory")]
 VECTOR = [0.5, 0.25]
@@ -22,11 +22,6 @@ def name(client, make_class):
     name = make_class(prop("n", "int"), **vectors(client, "default"))
     client.data_object.create({"n": 1}, name, uid(1), vector=VECTOR)
     return name
-
-
-def rows(query):
-    (found,) = query.do()["data"]["Get"].values()
-    return found
 
 
 def test_queries_return_it_as_vector(client, name, make_class):

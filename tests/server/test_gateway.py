@@ -19,6 +19,7 @@ from gql import Client, gql
 from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.httpx import HTTPXTransport
 
+from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 
 if TYPE_CHECKING:
@@ -28,7 +29,6 @@ if TYPE_CHECKING:
 
 pytestmark = pytest.mark.tools
 
-ROOT = Path(__file__).parents[2]
 COMMAND = [sys.executable, "-m", "weaviate.gateway"]
 READY = re.compile(r"The GraphQL gateway for (http://\S+) is ready at (http://127\.0\.0\.1:\d+)\n")
 

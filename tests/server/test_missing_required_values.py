@@ -3,22 +3,18 @@
 import asyncio
 import itertools
 import json
-import sys
-import types
 import uuid
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.definitions import declare
+from tests.support.tools import load_module
 
 LAST = "ffffffff-ffff-4fff-8fff-ffffffffffff"
 WAYS_OUT = r"batch\.update_objects, or generate the module with a --required that leaves the property out"
 NUMBERS = itertools.count()
-
-
-def declare(name, data_type, *nested):
-    return {"name": name, "dataType": [data_type], **({"nestedProperties": list(nested)} if nested else {})}
 
 
 def letter(*properties, **settings):
@@ -26,15 +22,12 @@ def letter(*properties, **settings):
 
 
 @pytest.fixture
-def module_for(tmp_path, monkeypatch):
+def module_for(tmp_path):
     def module_for(definition, *required):
-        module = types.ModuleType(f"letters_{next(NUMBERS)}")
-        schema, out = tmp_path / "schema.json", tmp_path / f"{module.__name__}.py"
+        schema, out = tmp_path / "schema.json", tmp_path / f"letters_{next(NUMBERS)}.py"
         schema.write_text(json.dumps(definition))
         assert codegen(["classes", f"--schema={schema}", f"--out={out}", *(f"--required={it}" for it in required)]) == 0
-        monkeypatch.setitem(sys.modules, module.__name__, module)
-        exec(out.read_bytes(), vars(module))
-        return module
+        return load_module(out)
 
     return module_for
 

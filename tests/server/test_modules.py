@@ -125,13 +125,6 @@ def texts(rows):
     return [row["_additional"]["generate"]["singleResult"] for row in rows]
 
 
-@pytest.fixture(scope="module")
-def providers():
-    calls = []
-    with modules.serving(calls) as url:
-        yield url, calls
-
-
 @pytest.fixture(scope="module", params=WAYS)
 def world(request, server, providers):
     way, (address, calls) = request.param, providers

@@ -3,17 +3,16 @@
 import re
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 import weaviate
 from tests.support import local_mode, servers
 from tests.support.pages import blocks, shown_output
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.tools
 
-ROOT = Path(__file__).parents[2]
 QUICKSTART = ROOT / "examples" / "quickstart.py"
 
 

@@ -1,25 +1,21 @@
 """Required properties: every write to a typed class checks them, and so does every read of a value."""
 
-import importlib.util
 import json
 import logging
 import re
-import sys
 
 import pytest
 from pydantic import BaseModel
 from weaviate_codegen.cli import main as codegen
 
+from tests.support.definitions import declare
+from tests.support.tools import load_module
 from weaviate.exceptions import ResultValueError
 
 FIRST, SECOND = "00000000-0000-4000-8000-000000000001", "00000000-0000-4000-8000-000000000002"
 LACKS_TITLE = r"Parcel\.title is required, but the object has no value for it"
 REMOVES_TITLE = r"Parcel\.title is required, so it can't be None"
 LACKS_CITY = r"ParcelStops\.city is required, but the object has no value for it"
-
-
-def declare(name, data_type, *nested):
-    return {"name": name, "dataType": [data_type], **({"nestedProperties": list(nested)} if nested else {})}
 
 
 PARCEL = {
@@ -53,10 +49,7 @@ def post(tmp_path_factory):
     schema.write_text(json.dumps({"classes": [PARCEL, CRATE]}))
     required = [f"--required={name}" for name in ("Parcel.title", "Parcel.weightGrams", "Parcel.stops.city", "Crate.*")]
     assert codegen(["classes", "--schema", str(schema), "--out", str(out), *required]) == 0
-    spec = importlib.util.spec_from_file_location(out.stem, out)
-    module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
+    return load_module(out)
 
 
 @pytest.fixture

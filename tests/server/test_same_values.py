@@ -5,7 +5,7 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.support.definitions import prop
+from tests.support.definitions import prop, rows
 from tests.support.stand_ins import URL, Server
 
 pytestmark = [pytest.mark.since("1.39"), pytest.mark.not_for("reopened", reason="its transport may be a mock")]
@@ -20,11 +20,6 @@ def name(client, make_class):
     values = {"title": "Tides", "at": MILLISECONDS, "times": [1, MILLISECONDS], "size": {"bytes": 2**40}}
     client.data_object.create(values, name, vector=[1.0, 0.5])
     return name
-
-
-def rows(query):
-    (found,) = query.do()["data"]["Get"].values()
-    return found
 
 
 def test_integers_have_64_bits(client, name):

@@ -2,13 +2,10 @@
 
 import dataclasses
 import datetime
-import importlib.util
 import json
 import re
-import sys
 import time
 import uuid
-from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
@@ -16,21 +13,17 @@ from weaviate_codegen.cli import main as codegen
 import weaviate
 from tests.search import modules
 from tests.support.local_mode import IN_PROCESS
+from tests.support.paths import SCHEMA
 from tests.support.servers import NEWEST
+from tests.support.tools import load_module
 from weaviate.classes import GeoCoordinates, PhoneNumber, require
 
-ROOT = Path(__file__).parents[2]
-SCHEMA = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
 UTC = datetime.UTC
 BEYOND_32_BITS = 2**40
 
 
 def load(path):
-    spec = importlib.util.spec_from_file_location(f"typed_{path.stem}", path)
-    module = importlib.util.module_from_spec(spec)
-    sys.modules[spec.name] = module
-    spec.loader.exec_module(module)
-    return module
+    return load_module(path, f"typed_{path.stem}")
 
 
 @pytest.fixture(scope="session")

@@ -1,4 +1,4 @@
-"""Short ways to write uuids and properties, and to read objects and classes back."""
+"""Short ways to write uuids and properties, and to read results."""
 
 from typing import Any
 from uuid import UUID
@@ -27,3 +27,20 @@ def stored(client, name, part="properties", tenant=None):
 
 def classes_like(client, name):
     return sorted(item["class"] for item in client.schema.get()["classes"] if item["class"].startswith(name))
+
+
+def declare(name, data_type, *nested):
+    return {"name": name, "dataType": [data_type], **({"nestedProperties": list(nested)} if nested else {})}
+
+
+def rows(query):
+    (found,) = query.do()["data"]["Get"].values()
+    return found
+
+
+def ids(objects):
+    return [item["id"] for item in objects]
+
+
+def text(name="text"):
+    return {"name": name, "dataType": ["text"]}

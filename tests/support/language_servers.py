@@ -3,13 +3,10 @@
 import json
 import os
 import subprocess
-import sys
 from contextlib import contextmanager
-from pathlib import Path
-
-import pytest
 
 from tests.support.paths import ROOT
+from tests.support.tools import installed
 
 SERVERS = {
     "basedpyright": ["basedpyright-langserver", "--stdio"],
@@ -66,10 +63,7 @@ class LanguageServer:
 @contextmanager
 def started(name, folder):
     program, *arguments = SERVERS[name]
-    command = Path(sys.executable).with_name(program)
-    if not command.exists():
-        pytest.skip(f"{program} is not installed next to this Python")
-    server = LanguageServer([command, *arguments])
+    server = LanguageServer([installed(program), *arguments])
     root = {"uri": folder.as_uri(), "name": "root"}
     try:
         server.ask(

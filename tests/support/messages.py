@@ -1,4 +1,4 @@
-"""Runs the translator with prepared replies in the place of a server."""
+"""Runs the translator or a batch with prepared replies in the place of a server."""
 
 from __future__ import annotations
 

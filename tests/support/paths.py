@@ -3,6 +3,5 @@
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-INTROSPECTIONS = ROOT / "tests" / "data" / "introspection"
-SCHEMA = INTROSPECTIONS / "library.schema.json"
+SCHEMA = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
 """The classes of `tests/typing/typed_library.py`."""

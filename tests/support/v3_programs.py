@@ -1,11 +1,11 @@
 """Loads the v3 programs of tests/data/typing/v3."""
 
-import importlib.util
 import inspect
 
 import pytest
 
 from tests.support.paths import ROOT
+from tests.support.tools import load_module
 
 PROGRAMS = sorted((ROOT / "tests" / "data" / "typing" / "v3").glob("*.py"))
 
@@ -13,9 +13,7 @@ PROGRAMS = sorted((ROOT / "tests" / "data" / "typing" / "v3").glob("*.py"))
 def functions(*names):
     """Every function that takes a client, of all programs or of these."""
     for path in [path for path in PROGRAMS if not names or path.stem in names]:
-        spec = importlib.util.spec_from_file_location(f"v3_{path.stem}", path)
-        module = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(module)
+        module = load_module(path, f"v3_{path.stem}")
         for name, function in inspect.getmembers(module, inspect.isfunction):
             if "client" in inspect.signature(function).parameters:
                 yield pytest.param(function, id=f"{path.stem}-{name}")

@@ -8,16 +8,15 @@ import re
 import tomllib
 from collections import defaultdict
 from functools import cache, reduce
-from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.paths import ROOT
 from weaviate.cli.command_line import main as command
 from weaviate.gateway.command import main as gateway
 
-ROOT = Path(__file__).parents[2]
 HOLE = "§"
 """Stands for a value in a message."""
 

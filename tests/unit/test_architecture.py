@@ -3,14 +3,12 @@
 import shutil
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 from tests.support import architecture
 from tests.support.architecture import source_folders
-
-ROOT = Path(__file__).parents[2]
+from tests.support.paths import ROOT
 
 
 def test_the_map_of_the_code_has_every_folder_of_tests():
@@ -20,6 +18,19 @@ def test_the_map_of_the_code_has_every_folder_of_tests():
     folders = {f"tests/{file.relative_to(ROOT).parts[1]}/" for file in ROOT.glob("tests/*/**/*.py")}
 
     assert mapped == folders
+
+
+def test_nothing_imports_from_a_conftest_or_from_a_test_file():
+    """Shared code belongs in tests/support, or in a module beside the tests that use it."""
+    statement = re.compile(r"^ *(?:from [\w.]+ import|import) (?:\([^)]*\)|.*)", re.MULTILINE)
+    imports = [
+        (file.name, it) for file in ROOT.glob("tests/**/*.py") for it in statement.findall(file.read_text("utf-8"))
+    ]
+
+    found = [(name, it) for name, it in imports if re.search(r"\b(conftest|test_\w+)\b", it)]
+
+    # This one is in a program that runs in the checkout of a release.
+    assert found == [("test_checkpoints.py", "from tests.unit.migration import test_interruptions as old")]
 
 
 def test_no_modules_import_each_other_in_a_circle():

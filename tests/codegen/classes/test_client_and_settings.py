@@ -4,7 +4,6 @@ import ast
 import json
 import re
 import sys
-import types
 from pathlib import Path
 
 import pytest
@@ -13,6 +12,7 @@ from weaviate_codegen.cli import main
 from weaviate_graphql import tables
 
 import weaviate
+from tests.support.tools import load_module
 
 ODD = json.loads(Path(__file__).parents[2].joinpath("data", "typing", "odd.schema.json").read_text())
 LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
@@ -33,9 +33,7 @@ def generate(tmp_path, monkeypatch):
 
 
 def load():
-    module = types.ModuleType("made")
-    exec(Path("made.py").read_bytes(), vars(module))
-    return module
+    return load_module("made.py")
 
 
 def test_a_module_creates_the_class_of_its_file(generate):

@@ -6,14 +6,14 @@ import os
 import re
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main
 
 import weaviate
+from tests.support.paths import ROOT
+from tests.support.tools import installed
 
-ROOT = Path(__file__).parents[3]
 DATA = ROOT / "tests" / "data" / "introspection"
 LIBRARY = DATA / "library.schema.json"
 
@@ -107,9 +107,7 @@ def test_check_names_the_differences_of_a_strict_module(generate, capsys):
 
 def test_the_module_is_formatted_and_passes_the_linters_of_this_project(generate, out):
     generate(json.loads(LIBRARY.read_text()))
-    ruff = Path(sys.executable).with_name("ruff")
-    if not ruff.exists():
-        pytest.skip("ruff is not installed next to this Python")
+    ruff = installed("ruff")
 
     for command in (["format", "--check"], ["check", "--ignore=INP001"]):
         done = subprocess.run(

@@ -2,15 +2,15 @@
 
 import json
 import re
-from pathlib import Path
 
 import mermaidx
 import pytest
 from weaviate_codegen.cli import main
 
+from tests.support.paths import ROOT
+
 pytestmark = pytest.mark.large_package
 
-ROOT = Path(__file__).parents[3]
 LIBRARY = ROOT / "examples" / "typed_library" / "library.schema.json"
 
 

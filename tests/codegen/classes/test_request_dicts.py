@@ -1,9 +1,7 @@
 """A service takes `ArticleWhere` and `ArticleSort` in a request, with the module of each version."""
 
-import importlib.util
 import json
 import re
-import sys
 from pathlib import Path
 
 import pytest
@@ -13,19 +11,12 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
 
 import weaviate
+from tests.support.tools import load_module
 
 RELEASES = Path(__file__).parents[2] / "releases"
 SCHEMA = RELEASES / "library.schema.json"
 LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
 BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
-
-
-def imported(file, monkeypatch):
-    spec = importlib.util.spec_from_file_location("library_of_a_service", file)
-    module = importlib.util.module_from_spec(spec)
-    monkeypatch.setitem(sys.modules, spec.name, module)
-    spec.loader.exec_module(module)
-    return module
 
 
 @pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "today"])
@@ -34,8 +25,7 @@ def library(request, tmp_path_factory):
     if request.param == "today":
         file = tmp_path_factory.mktemp("generated") / "library.py"
         main(["classes", "--client", "--schema", str(SCHEMA), "--out", str(file)])
-    with pytest.MonkeyPatch.context() as monkeypatch:
-        yield imported(file, monkeypatch)
+    return load_module(file, "library_of_a_service")
 
 
 @pytest.fixture(scope="module")
@@ -136,11 +126,11 @@ def test_a_wrong_one_is_a_validation_error(library, name, content, message):
     assert re.search(message, caught.value.errors()[0]["msg"])
 
 
-def test_a_path_can_lead_to_a_class_that_the_module_lacks(tmp_path, monkeypatch):
+def test_a_path_can_lead_to_a_class_that_the_module_lacks(tmp_path):
     article = {"class": "Article", "properties": [{"name": "hasAuthors", "dataType": ["Author"]}]}
     (tmp_path / "schema.json").write_text(json.dumps({"classes": [article]}))
     main(["classes", "--client", "--schema", str(tmp_path / "schema.json"), "--out", str(tmp_path / "made.py")])
 
-    where = TypeAdapter(imported(tmp_path / "made.py", monkeypatch).ArticleWhere)
+    where = TypeAdapter(load_module(tmp_path / "made.py").ArticleWhere)
 
     assert where.validate_python(BY_RACHEL) == BY_RACHEL

@@ -1,13 +1,13 @@
 """`--required`: the names that it takes, `--check`, and the types that checkers see."""
 
 import json
-import types
 from pathlib import Path
 
 import pydantic
 import pytest
 from weaviate_codegen.cli import main
 
+from tests.support.tools import load_module
 from tests.typing import checkers
 from weaviate.cli import command_line
 
@@ -26,9 +26,7 @@ def generate(tmp_path, monkeypatch):
 
 
 def load():
-    module = types.ModuleType("made")
-    exec(Path("made.py").read_bytes(), vars(module))
-    return module
+    return load_module("made.py")
 
 
 def is_required(place):

@@ -12,7 +12,8 @@ from weaviate_codegen.output import replace_folder
 from weaviate_codegen.rest.generate import generate
 from weaviate_codegen.rest.names import name_operations
 
-ROOT = Path(__file__).parents[3]
+from tests.support.paths import ROOT
+
 SNAPSHOTS = ROOT / "codegen" / "snapshots"
 PAYLOADS = Path(__file__).parent / "payloads"
 VERSIONS = ("1.24", "1.30", "1.39")
@@ -121,3 +122,7 @@ def difference(before, after, at="$"):
         same = type(before) is type(after) and before == after
         return None if same else f"{at}: {before!r} became {after!r}"
     return next((found for place, one, two in pairs if (found := difference(one, two, place))), None)
+
+
+def with_schema(value):
+    return swagger(definitions={"Thing": value})

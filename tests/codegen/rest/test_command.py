@@ -11,7 +11,7 @@ from weaviate_codegen import cli, output
 from weaviate_codegen.output import read_tree
 from weaviate_codegen.rest import generate
 
-from tests.codegen.rest.support import ROOT, SNAPSHOTS, operation, swagger
+from tests.codegen.rest.support import ROOT, SNAPSHOTS, operation, swagger, with_schema
 from weaviate.version import install_command
 
 
@@ -118,10 +118,6 @@ def test_a_document_alone_needs_no_generator(spec, out, monkeypatch):
     monkeypatch.setattr(generate, "TOOLS", {"openapi-python-client": "0.0.0"})
 
     assert rest("--spec", spec(swagger()), "--document", out.parent / "kept.json") == 0
-
-
-def with_schema(value):
-    return swagger(definitions={"Thing": value})
 
 
 FULL = json.dumps(swagger())

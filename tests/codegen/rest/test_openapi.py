@@ -8,7 +8,7 @@ from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.rest import patches
 from weaviate_codegen.rest.openapi import canonical, convert, dumps, schema
 
-from tests.codegen.rest.support import VERSIONS, operation, snapshot, swagger
+from tests.codegen.rest.support import VERSIONS, operation, snapshot, swagger, with_schema
 
 SCHEMAS = [
     ({"type": "string", "description": "prose", "example": "x", "x-omitempty": True}, {"type": "string"}),
@@ -116,10 +116,6 @@ def test_security():
     assert converted["components"]["securitySchemes"] == {
         "oidc": {"type": "oauth2", "flows": {"implicit": {"authorizationUrl": "http://x", "scopes": {}}}}
     }
-
-
-def with_schema(value):
-    return swagger(definitions={"Thing": value})
 
 
 def with_parameter(value):

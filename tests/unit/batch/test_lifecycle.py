@@ -6,15 +6,14 @@ import os
 import signal
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 from tests.support.loopback import Loopback, respond, silence
+from tests.support.paths import ROOT
 from tests.support.stand_ins import forks, press_ctrl_c, sends_signals
 from tests.unit.batch.fault_server import FaultServer, batch_on
 
-ROOT = Path(__file__).parents[3]
 START = """
 import os, signal, sys, time
 import weaviate

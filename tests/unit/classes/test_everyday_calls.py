@@ -3,18 +3,17 @@
 import asyncio
 import pickle
 import uuid
-from pathlib import Path
 
 import pytest
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Author, Category, Journal, verify
 from weaviate.classes import AsyncTypedGet, TypedGet, all_of, any_of
 from weaviate.exceptions import QueryValueError
 from weaviate.local import HashingVectorizer
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 NAME = Article.has_authors.on(Author).name
 
 

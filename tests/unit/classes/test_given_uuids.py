@@ -5,18 +5,17 @@ import dataclasses
 import json
 import pickle
 import re
-from pathlib import Path
 from uuid import UUID as Uuid
 
 import pydantic
 import pytest
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Author, Category, Journal
 from weaviate import classes as wv
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 OTHER = "00000000-0000-4000-8000-000000000007"
 
 

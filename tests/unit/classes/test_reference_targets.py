@@ -1,13 +1,12 @@
 """A typed reference to an object of the wrong class is refused before anything is sent."""
 
 import json
-import sys
-import types
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.tools import load_module
 
 SCHEMA = {
     "classes": [
@@ -18,13 +17,10 @@ SCHEMA = {
 
 
 @pytest.fixture
-def fleet(tmp_path, monkeypatch):
+def fleet(tmp_path):
     tmp_path.joinpath("schema.json").write_text(json.dumps(SCHEMA))
     codegen(["classes", f"--schema={tmp_path}/schema.json", f"--out={tmp_path}/fleet.py"])
-    module = types.ModuleType("fleet")
-    monkeypatch.setitem(sys.modules, "fleet", module)
-    exec(tmp_path.joinpath("fleet.py").read_bytes(), vars(module))
-    return module
+    return load_module(tmp_path / "fleet.py")
 
 
 def in_batch(client, *arguments):

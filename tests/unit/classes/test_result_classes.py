@@ -4,19 +4,18 @@ import dataclasses
 import datetime
 import decimal
 import uuid
-from pathlib import Path
 
 import attrs
 import pytest
 from pydantic import BaseModel, Field, HttpUrl, TypeAdapter, create_model
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author, Category
 from weaviate.classes import pick, require
 from weaviate.exceptions import QueryTypeError, ResultValueError
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 NOON = datetime.datetime(2024, 1, 1, 12, tzinfo=datetime.UTC)
 KINDS = {
     "pydantic": (BaseModel, lambda kind: kind),

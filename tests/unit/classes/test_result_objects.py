@@ -7,7 +7,6 @@ import itertools
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
-from pathlib import Path
 from typing import Annotated, Any, NamedTuple
 
 import attrs
@@ -16,12 +15,12 @@ import pytest
 from typing_extensions import TypedDict
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleDetails, Author
 from weaviate.classes import GeoCoordinates
 from weaviate.exceptions import QueryTypeError, ResultValueError
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 LATE_EVENING = datetime.datetime(2024, 1, 1, 23, tzinfo=datetime.timezone(datetime.timedelta(hours=-5)))
 
 

@@ -16,12 +16,12 @@ import pytest
 import typing_extensions
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author
 from weaviate.classes import GeoCoordinates, pick, require
 from weaviate.exceptions import QueryTypeError, ResultValueError
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 LATE_EVENING = datetime.datetime(2024, 1, 1, 23, tzinfo=datetime.timezone(datetime.timedelta(hours=-5)))
 DAY = datetime.date(2024, 1, 1)
 

@@ -4,17 +4,15 @@ import asyncio
 import dataclasses
 import json
 import runpy
-from pathlib import Path
 
 import pydantic
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, verify
-
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 
 
 def model_of(row):

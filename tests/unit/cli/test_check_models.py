@@ -9,10 +9,7 @@ from pathlib import Path
 import pytest
 from weaviate_codegen.cli import main as codegen
 
-
-def text(name):
-    return {"name": name, "dataType": ["text"]}
-
+from tests.support.definitions import text
 
 CLASSES = [
     {"class": "Customer", "properties": [text("email")]},

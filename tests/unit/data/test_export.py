@@ -16,6 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
+from tests.support.definitions import ids
 from tests.support.stand_ins import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local import LocalTransport
@@ -78,10 +79,6 @@ def fill(client, uuids, class_name="Number"):
     rows = [{"uuid": str(uuid), "third": number % 3} for number, uuid in enumerate(uuids)]
     client.batch.import_objects(rows, class_name, uuid="uuid")
     return sorted(row["uuid"] for row in rows if row["third"] == 0)
-
-
-def ids(objects):
-    return [item["id"] for item in objects]
 
 
 def uuids_like(prefixes):

@@ -6,6 +6,7 @@ import uuid
 import httpx
 import pytest
 
+from tests.support.definitions import ids
 from tests.support.stand_ins import UUID, client_by, client_of
 from weaviate import ConsistencyLevel
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
@@ -84,10 +85,6 @@ def library(request):
     after, limit = request.url.params["after"], int(request.url.params["limit"])
     following = [name for name in IDS if name > after]
     return httpx.Response(200, json={"objects": [{"id": name} for name in following[:limit]]})
-
-
-def ids(objects):
-    return [item["id"] for item in objects]
 
 
 @pytest.mark.parametrize("batch_size", [1, 3, 7, 100])

@@ -77,3 +77,7 @@ def written(rows, form, folder):
             book.active.append(cells)
         book.save(path)
     return path
+
+
+def update(books, rows, **options):
+    return books.client.batch.update_objects("Book", rows, **options)

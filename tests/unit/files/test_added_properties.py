@@ -5,15 +5,11 @@ import pytest
 
 import weaviate
 from tests.typing.typed_library import Article
-from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, Library, written
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, Library, update, written
 from weaviate.util import generate_uuid5
 
 A, B = IDS[:2]
 META = {"name": "meta", "dataType": ["object"], "nestedProperties": [{"name": "page", "dataType": ["int"]}]}
-
-
-def update(books, rows, **options):
-    return books.client.batch.update_objects("Book", rows, **options)
 
 
 @pytest.fixture

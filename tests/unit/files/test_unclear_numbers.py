@@ -3,7 +3,7 @@
 import pandas
 import pytest
 
-from tests.unit.files.inputs import IDS, written
+from tests.unit.files.inputs import IDS, update, written
 from weaviate.util import generate_uuid5
 
 A = IDS[0]
@@ -27,10 +27,6 @@ def shop(books):
         books.client.schema.property.create("Book", {"name": name, "dataType": [kind], "nestedProperties": FIELDS})
     books.load([{"id": A}])
     return books
-
-
-def update(books, rows, **options):
-    return books.client.batch.update_objects("Book", rows, **options)
 
 
 @pytest.mark.parametrize("form", [iter, pandas.DataFrame])

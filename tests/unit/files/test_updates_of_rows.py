@@ -8,13 +8,9 @@ import pydantic
 import pytest
 
 import weaviate
-from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, written
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, update, written
 
 A, B = IDS[:2]
-
-
-def update(books, rows, **options):
-    return books.client.batch.update_objects("Book", rows, **options)
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -7,15 +7,12 @@ from pathlib import Path
 import pytest
 from graphql import execute, parse, validate
 
+from tests.support.definitions import text
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
 DATA = Path(__file__).parents[2] / "data" / "introspection"
 LIBRARY = json.loads((DATA / "library.schema.json").read_text())
 NEWEST = ServerFeatures((1, 39))
-
-
-def text(name="text"):
-    return {"name": name, "dataType": ["text"]}
 
 
 def messages(query, schema=None):

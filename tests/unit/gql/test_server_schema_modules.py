@@ -3,11 +3,8 @@
 import pytest
 from graphql import parse, validate
 
+from tests.support.definitions import text
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
-
-
-def text(name="text"):
-    return {"name": name, "dataType": ["text"]}
 
 
 def messages(query, schema):

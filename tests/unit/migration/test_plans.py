@@ -3,15 +3,12 @@
 import pytest
 
 import weaviate
+from tests.support.definitions import typed
 from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError
 
 KEY = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
-
-
-def typed(**types):
-    return [{"name": name, "dataType": [kind]} for name, kind in types.items()]
 
 
 def article(*properties, **settings):

@@ -1,18 +1,17 @@
 """The requests and warnings of a keyword search that is grouped by a number, and the rows of typed groups."""
 
 import dataclasses
-from pathlib import Path
 
 import httpx
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import client_of
 from tests.typing.typed_library import Article, Author
 from weaviate.local import ProductionWarning
 
-SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 CHUNK = httpx.Response(200, json={"class": "Chunk", "properties": [prop("text", "text"), prop("page", "int")]})
 FORBIDDEN = httpx.Response(403, json={"error": [{"message": "forbidden"}]})
 

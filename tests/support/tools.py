@@ -1,0 +1,28 @@
+"""Runs the tools that are installed next to this Python, and imports the modules that they write."""
+
+import importlib.util
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+
+def installed(tool):
+    """Return the path of a tool. Without it, skip the test."""
+    path = Path(sys.executable).with_name(tool)
+    return path if path.exists() else pytest.skip(f"{tool} is not installed next to this Python")
+
+
+def output_of(tool, *arguments, cwd):
+    finished = subprocess.run([installed(tool), *arguments], cwd=cwd, capture_output=True, text=True, check=False)
+    assert finished.stdout, finished.stderr
+    return finished.stdout
+
+
+def load_module(path, name=None):
+    """Import a file anew. Cached bytecode would hide a change that keeps its size within the same second."""
+    spec = importlib.util.spec_from_file_location(name or Path(path).stem, path)
+    module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
+    exec(compile(Path(path).read_bytes(), path, "exec"), vars(module))
+    return module
