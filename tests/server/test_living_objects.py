@@ -6,7 +6,7 @@ import time
 import pytest
 
 import weaviate
-from tests.server.test_roles_and_users import SETTINGS
+from tests.server.roles_guide import SETTINGS
 from tests.support.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
 from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions

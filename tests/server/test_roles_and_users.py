@@ -8,16 +8,13 @@ from uuid import UUID, uuid4
 import pytest
 
 import weaviate
+from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
 from tests.support.pages import blocks, shown_output, write_library
-from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
-GUIDE = ROOT / "docs" / "operations" / "roles-and-users.md"
-SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line in lines)
-SETTINGS["OBJECTS_TTL_DELETE_SCHEDULE"] = "@yearly"  # without a schedule, classes can't have a time to live
 ALL = {"create": True, "read": True, "update": True, "delete": True}
 
 

@@ -11,14 +11,11 @@ from uuid import uuid4
 import pytest
 
 import weaviate
+from tests.server.roles_guide import GUIDE, SETTINGS_OF_THE_GUIDE
 from tests.support.definitions import prop, uid
-from tests.support.pages import blocks
-from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions
 
-GUIDE = ROOT / "docs" / "operations" / "roles-and-users.md"
-SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line in lines)
 FIRST = {"path": ["n"], "operator": "LessThan", "valueInt": 1}
 TIDES = {"path": ["text"], "operator": "Equal", "valueText": "spring tides"}
 
@@ -263,7 +260,7 @@ def test_the_table_has_a_row_for_each_task():
 @pytest.mark.parametrize("title", TASKS)
 @pytest.mark.parametrize("version", ["1.39", NEWEST])
 def test_a_task_needs_exactly_the_permissions_of_its_row(server, version, title):
-    url, listed = server(version, SETTINGS).url, table()[title]
+    url, listed = server(version, SETTINGS_OF_THE_GUIDE).url, table()[title]
     tenants = ["anna"] if "tenant" in title else [None, "anna"]
 
     for tenant in tenants:

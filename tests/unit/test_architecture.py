@@ -1,5 +1,6 @@
 """Imports point one way, in the checkout and in the wheel, and the check would notice if one didn't."""
 
+import re
 import shutil
 import subprocess
 import sys
