@@ -6,13 +6,9 @@ from fnmatch import fnmatchcase
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows, uid
 
 WORDS = ["sea", "tide", "İstanbul", "moon", "salt", "海"]
-
-
-def rows(query):
-    return query.do()["data"]["Get"]["A"]
 
 
 def test_indexes_that_have_seen_writes_answer_as_new_ones(tmp_path):

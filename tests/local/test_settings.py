@@ -8,7 +8,7 @@ from http.client import HTTPConnection
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows, uid
 from tests.support.stand_ins import exchange_with
 from weaviate.local import HashingVectorizer, LocalTransport, ProductionWarning, serve
 
@@ -17,10 +17,6 @@ TENANTS = {"enabled": True, "autoTenantActivation": True}
 
 def named(module="none", **index):
     return {"vectorConfig": {"v": {"vectorizer": {module: {}}, "vectorIndexConfig": index}}}
-
-
-def rows(query):
-    return query.do()["data"]["Get"]["A"]
 
 
 @pytest.mark.parametrize(

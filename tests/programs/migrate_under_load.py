@@ -27,9 +27,8 @@ from random import Random
 
 import weaviate
 from tests.server.text_model import MODULE, serving_model, vector_of
-from tests.support import servers
+from tests.support import servers, stand_ins
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 
@@ -219,11 +218,8 @@ def serving(version, folder):
     """Run a server that has the vectorizer, and yield its URL."""
     with ExitStack() as stack:
         if version == "local":
-            front = stack.enter_context(HttpServer("127.0.0.1", 0))
-            front.respond = Server(vectorizer=lambda texts: [vector_of(text) for text in texts]).respond
-            threading.Thread(target=front.serve_forever, daemon=True).start()
-            stack.callback(front.shutdown)
-            yield front.url
+            local = Server(vectorizer=lambda texts: [vector_of(text) for text in texts])
+            yield stack.enter_context(stand_ins.serving(local.respond))
         else:
             server = servers.start(version, folder, stack.enter_context(serving_model()))
             stack.callback(server.database.stop)

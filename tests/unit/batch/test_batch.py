@@ -23,11 +23,6 @@ BEACON = "weaviate://localhost"
 pytestmark = pytest.mark.filterwarnings("ignore:Without to_object_class_name")
 
 
-@pytest.fixture
-def server():
-    return FaultServer()
-
-
 def add(batch, count, class_name="Article"):
     return [batch.add_data_object({"n": number}, class_name) for number in range(count)]
 

@@ -56,11 +56,6 @@ def ben():
 
 
 @pytest.fixture
-def server():
-    return FaultServer()
-
-
-@pytest.fixture
 def batch(server):
     return batch_on(server, callback=None)
 

@@ -21,11 +21,6 @@ NOON = datetime(2024, 5, 1, 12)
 
 
 @pytest.fixture
-def server():
-    return FaultServer()
-
-
-@pytest.fixture
 def batch(server):
     return batch_on(server)
 

@@ -11,6 +11,7 @@ import pytest
 
 import weaviate
 import weaviate.classes as wv
+from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID, client_of
 from tests.typing.typed_library import (
     Article,
@@ -24,7 +25,6 @@ from tests.typing.typed_library import (
 from weaviate.classes import GeoCoordinates, PhoneNumber
 from weaviate.classes.record import from_stored, payload_of
 
-SCHEMA = "tests/data/introspection/library.schema.json"
 OTHER = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c12"
 NOON = datetime.datetime(2024, 1, 1, 12, tzinfo=datetime.UTC)
 VALUES = {
@@ -48,9 +48,9 @@ VALUES = {
 
 
 @pytest.fixture
-def client(request):
+def client():
     with weaviate.Client(":memory:") as client:
-        client.schema.create(str(request.config.rootpath / SCHEMA))
+        client.schema.create(str(SCHEMA))
         yield client
 
 

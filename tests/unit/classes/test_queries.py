@@ -10,7 +10,6 @@ import graphql
 import httpx
 import pytest
 
-import weaviate
 from tests.support.stand_ins import UUID, client_of
 from tests.typing.typed_library import (
     Article,
@@ -25,12 +24,6 @@ from weaviate.classes.record import from_row
 from weaviate.exceptions import QueryAttributeError, QueryTypeError, QueryValueError, WeaviateGraphQLError
 
 NOON = datetime.datetime(2024, 1, 1, 12, tzinfo=datetime.UTC)
-
-
-@pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        yield client
 
 
 def answering(rows, root="Get", name="Article", **rest):

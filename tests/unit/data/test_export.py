@@ -54,12 +54,6 @@ FULL = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        yield client
-
-
-@pytest.fixture
 def library(client):
     """A client with a class of all data types. It has an object with all properties, and one without any."""
     client.schema.create_class({"class": "Author"})
