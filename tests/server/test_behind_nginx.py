@@ -11,7 +11,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.server.rag_program import run
-from tests.servers import NEWEST
+from tests.support.servers import NEWEST
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
@@ -42,13 +42,6 @@ def nginx(upstream, rule, folder):
             yield f"http://127.0.0.1:{port}"
         finally:
             process.terminate()
-
-
-@pytest.fixture(scope="module")
-def providers():
-    calls = []
-    with modules.serving(calls) as url:
-        yield url, calls
 
 
 @pytest.mark.parametrize("passed", RULES)

@@ -8,9 +8,9 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
-from tests.server.test_roles_and_users import SETTINGS
-from tests.servers import NEWEST
+from tests.server.roles_guide import SETTINGS
+from tests.support.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
+from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions
 
 pytestmark = pytest.mark.filterwarnings("error")

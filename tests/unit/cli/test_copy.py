@@ -11,14 +11,13 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests import copied_library
-from tests.copied_library import UUIDS
-from tests.unit.migration.test_interruptions import Crash, OldServer
-from tests.unit.support import URL, Clock, ScriptedTransport, answer
+from tests.support import copied_library
+from tests.support.copied_library import UUIDS
+from tests.support.migrations import Crash, OldServer
+from tests.support.stand_ins import URL, Clock, ScriptedTransport, answer, serving
+from tests.unit.cli.commands import Command
 from weaviate.local import HashingVectorizer
 from weaviate.local.server import Server
-
-from .conftest import Command, serving
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -165,7 +164,7 @@ def test_a_copy_outlasts_a_restart_of_the_target(command, library, monkeypatch, 
 
 def test_a_class_that_an_interruption_left_without_an_index_is_created_again(command, library, monkeypatch):
     target = OldServer()
-    target.name, target.close = "CopiedNote", lambda: None
+    target.name = "CopiedNote"
     clients = {
         "target": lambda: weaviate.Client(":memory:", transport=target),
         "library": lambda: weaviate.Client(path=library),

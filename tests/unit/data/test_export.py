@@ -16,7 +16,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests.unit.support import forks
+from tests.support.definitions import ids
+from tests.support.stand_ins import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local import LocalTransport
 
@@ -53,12 +54,6 @@ FULL = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        yield client
-
-
-@pytest.fixture
 def library(client):
     """A client with a class of all data types. It has an object with all properties, and one without any."""
     client.schema.create_class({"class": "Author"})
@@ -78,10 +73,6 @@ def fill(client, uuids, class_name="Number"):
     rows = [{"uuid": str(uuid), "third": number % 3} for number, uuid in enumerate(uuids)]
     client.batch.import_objects(rows, class_name, uuid="uuid")
     return sorted(row["uuid"] for row in rows if row["third"] == 0)
-
-
-def ids(objects):
-    return [item["id"] for item in objects]
 
 
 def uuids_like(prefixes):

@@ -1,0 +1,121 @@
+"""A cluster of three real servers on loopback, whose nodes can be killed and started again. Its ports are fixed."""
+
+import os
+import subprocess
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import httpx
+
+from tests.support import servers
+
+NODES = range(3)
+ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"
+WITH_ROLES = {
+    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": f"{ROOT_KEY},{APPLICATION_KEY}",
+    "AUTHENTICATION_APIKEY_ENABLED": "true",
+    "AUTHENTICATION_APIKEY_USERS": "root,application",
+    "AUTHORIZATION_RBAC_ENABLED": "true",
+    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+}
+"""The settings for two users. The user "application" has no role yet."""
+
+
+class ThreeNodes:
+    """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time."""
+
+    def __init__(self, version, folder, offset=0, settings=None):
+        pattern = f"weaviate-v{servers.newest_release(version)}-*"
+        self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
+        self.folder, self.offset, self.processes = Path(folder), offset, {}
+        self.settings = settings or {}
+        self.root_key = ROOT_KEY if WITH_ROLES.items() <= self.settings.items() else None
+        self.urls = [f"http://127.0.0.1:{8090 + offset + node}" for node in NODES]
+
+    def __enter__(self):
+        try:
+            for node in NODES:
+                self.start(node)
+                time.sleep(3)
+            self.wait_until_healthy()
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_):
+        for node in self.processes:
+            self.kill(node)
+
+    def start(self, node):
+        gossip, raft = 7900 + self.offset, 8500 + self.offset
+        settings = {
+            "API_BASED_MODULES_DISABLED": "true",
+            "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true",
+            "CLUSTER_ADVERTISE_ADDR": "127.0.0.1",
+            "CLUSTER_ADVERTISE_PORT": gossip + 2 * node,
+            "CLUSTER_DATA_BIND_PORT": gossip + 2 * node + 1,
+            "CLUSTER_GOSSIP_BIND_PORT": gossip + 2 * node,
+            "CLUSTER_HOSTNAME": f"weaviate-{node}",
+            "CLUSTER_IN_LOCALHOST": "true",
+            "CLUSTER_JOIN": f"localhost:{gossip + (0 if node else 2)}" if self.processes else "",
+            "DISABLE_TELEMETRY": "true",
+            "GO_PROFILING_PORT": 6260 + self.offset + node,
+            "GRPC_PORT": 50251 + self.offset + node,
+            "LOG_LEVEL": "warning",
+            "PERSISTENCE_DATA_PATH": self.folder / str(node),
+            "RAFT_BOOTSTRAP_EXPECT": 3,
+            "RAFT_INTERNAL_RPC_PORT": raft + 2 * node + 1,
+            "RAFT_JOIN": ",".join(f"weaviate-{each}:{raft + 2 * each}" for each in NODES),
+            "RAFT_PORT": raft + 2 * node,
+            **self.settings,
+        }
+        command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", self.urls[node].split(":")[-1]]
+        with (self.folder / f"{node}.log").open("ab") as log:
+            env = {name: str(value) for name, value in settings.items()}
+            self.processes[node] = subprocess.Popen(command, env=env, stdout=log, stderr=log)
+
+    def kill(self, node):
+        self.processes[node].kill()
+        self.processes[node].wait()
+
+    def stop(self, node):
+        self.processes[node].terminate()
+        self.processes[node].wait()
+
+    def http(self):
+        """Return a plain HTTP client that may do everything."""
+        headers = {"authorization": f"Bearer {self.root_key}"} if self.root_key else {}
+        return httpx.Client(trust_env=False, timeout=60, headers=headers)
+
+    def check_running(self):
+        for node, process in self.processes.items():
+            if process.poll() is not None:
+                log = (self.folder / f"{node}.log").read_text(errors="replace")
+                start = max(log.rfind("panic:"), log.rfind("fatal error:"), 0) or -2000
+                raise RuntimeError(f"node {node} has ended with status {process.returncode}:\n{log[start:][:2000]}")
+
+    def wait_for_leader(self, nodes):
+        """Wait until these nodes can read the schema again, which needs a new leader if the old one has left."""
+        with self.http() as http:
+            for _ in range(60):
+                with suppress(httpx.TimeoutException):  # a request for the old leader may never get a response
+                    if all(http.get(f"{self.urls[node]}/v1/schema", timeout=2).is_success for node in nodes):
+                        return
+                time.sleep(0.5)
+        raise TimeoutError(f"the cluster has no leader: see the logs in {self.folder}")
+
+    def wait_until_healthy(self):
+        with self.http() as http:
+            for _ in range(360):
+                with suppress(httpx.HTTPError):
+                    for url in self.urls:
+                        http.get(f"{url}/v1/.well-known/ready").raise_for_status()
+                    views = [http.get(f"{url}/v1/nodes").raise_for_status().json()["nodes"] for url in self.urls]
+                    if [node["status"] for view in views for node in view] == ["HEALTHY"] * 9:
+                        return
+                self.check_running()
+                time.sleep(0.5)
+        raise TimeoutError(f"the cluster is not healthy: see the logs in {self.folder}")

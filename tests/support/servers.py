@@ -1,0 +1,117 @@
+"""Real Weaviate servers for tests: binaries from the cache of the embedded mode, run by the embedded mode."""
+
+from __future__ import annotations
+
+import re
+import time
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Protocol
+
+from weaviate.embedded import EmbeddedDB, EmbeddedOptions
+from weaviate.embedded.options import DEFAULT_BINARY_PATH
+from weaviate.exceptions import WeaviateStartUpError
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    import weaviate
+
+_CACHED = [path.name for path in Path(DEFAULT_BINARY_PATH).glob("weaviate-v*")]
+_MINORS = [int(match[1]) for name in _CACHED if (match := re.match(r"weaviate-v1\.(\d+)\.\d+-[0-9a-f]{64}$", name))]
+
+NEWEST = f"1.{max([40, *_MINORS])}"
+"""The newest version in the cache, at least 1.40. Tests that need just one real server take it."""
+
+VERSIONS = ("1.24", "1.30", "1.39", NEWEST)
+WITHOUT_GRAPHQL = f"{NEWEST}_without_graphql"
+"""The name of the back end for tests that is a server with GraphQL turned off."""
+
+CLOUD = f"{NEWEST}_cloud"
+"""The name of the back end for tests that has the settings of Weaviate Cloud."""
+
+CLOUD_KEY = "root-key"
+CLOUD_SETTINGS = {
+    "ALLOWED_VECTOR_INDEX_TYPES": "hfresh",
+    "ASYNC_INDEXING": "true",
+    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": CLOUD_KEY,
+    "AUTHENTICATION_APIKEY_ENABLED": "true",
+    "AUTHENTICATION_APIKEY_USERS": "root",
+    "AUTHORIZATION_RBAC_ENABLED": "true",
+    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+    "DEFAULT_QUANTIZATION": "rq-8",
+    "DEFAULT_VECTOR_INDEX": "hfresh",
+    "DISABLE_GRAPHQL": "true",
+    "QUEUE_SCHEDULER_INTERVAL": "20ms",  # not Cloud's: tests would wait a second for each index
+}
+
+SETTINGS = {
+    "API_BASED_MODULES_DISABLED": "true",
+    "CLUSTER_HOSTNAME": "node1",
+    "DEFAULT_VECTORIZER_MODULE": "none",
+    "DISK_USE_READONLY_PERCENTAGE": "0",  # a full disk must not turn the server read-only
+    "DISK_USE_WARNING_PERCENTAGE": "0",
+    "ENABLE_MODULES": "backup-filesystem",
+    "LOG_LEVEL": "error",
+    "QUERY_DEFAULTS_LIMIT": "",
+}
+
+
+@dataclass(frozen=True)
+class Server:
+    """A running server of a version such as "1.39"."""
+
+    version: str
+    database: EmbeddedDB
+
+    @property
+    def url(self) -> str:
+        return self.database.url
+
+
+def newest_release(version: str) -> str | None:
+    """Return the newest release of a version in the cache, such as "1.39.0" for "1.39", or None."""
+    names = [path.name for path in Path(DEFAULT_BINARY_PATH).glob(f"weaviate-v{version}.*")]
+    patches = [int(match[1]) for name in names if (match := re.match(r"weaviate-v\d+\.\d+\.(\d+)-", name))]
+    return f"{version}.{max(patches)}" if patches else None
+
+
+def options(release: str, folder: Path, env: Mapping[str, str] | None = None) -> EmbeddedOptions:
+    """Return the options for a server with its data in `folder`. `env` adds to the settings of all test servers."""
+    return EmbeddedOptions(
+        version=release,
+        persistence_data_path=str(folder),
+        port=0,
+        grpc_port=0,
+        additional_env_vars={**SETTINGS, "BACKUP_FILESYSTEM_PATH": str(folder / "backups"), **(env or {})},
+    )
+
+
+def start(version: str, folder: Path, env: Mapping[str, str] | None = None) -> Server:
+    """Start the newest release of a version."""
+    release = newest_release(version)
+    assert release is not None, f"no binary of {version}"
+    for attempts_left in (2, 1, 0):
+        database = EmbeddedDB(options(release, folder, env))
+        try:
+            database.start()
+            break
+        except WeaviateStartUpError as error:
+            # Another test may take the port of the URL while the server starts. A new database chooses another one.
+            if not attempts_left or "address already in use" not in str(error):
+                raise
+    return Server(version, database)
+
+
+def wait_until_writable(client: weaviate.Client, name: str) -> None:
+    """Wait after a change of a class's settings. Servers keep its shards read-only a little beyond their response."""
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard.go#L621-L625
+    give_up = time.monotonic() + 120
+    while any(shard["status"] == "READONLY" for shard in client.schema.get_class_shards(name)):
+        assert time.monotonic() < give_up, f"{name} stays read-only"
+        time.sleep(0.01)
+
+
+class ServerFactory(Protocol):
+    def __call__(self, version: str, env: Mapping[str, str] | None = None) -> Server: ...
