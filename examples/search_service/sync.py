@@ -44,7 +44,7 @@ def refuse_extra_cells(path: Path) -> None:
     text = data.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
     for separator in ",;\t|":  # only the right one finds the header
         rows = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
-        header = next((row for row in rows if {cell.strip().lower() for cell in row}.issuperset(COLUMNS)), [])
+        header = next((row for row in rows if {cell.strip().lower() for cell in row}.issuperset(COLUMNS)), ())
         for row in rows:
             if len(row) > len(header) and any(row):
                 raise ValueError(f"line {rows.line_num} of {path} has more cells than the header. Quote its texts")
