@@ -94,6 +94,7 @@ class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProper
 _State = _TypeVar_("_State", bound=queries.TenantMissing)
 _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.Any)
 _Vector = _TypeVar_("_Vector", bound=str)
+_Pages = _TypeVar_("_Pages")
 
 _Note_TextEnds: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
 _Note_IntEnds: typing.TypeAlias = typing.Literal["len(body)", "len(digest)", "len(source)", "len(tags)", "len(title)"]
@@ -237,7 +238,7 @@ _KnownProperties = _TypedDict_(
 
 _ClassAndProperties = _TypeVar_("_ClassAndProperties", typing.Literal["Note"] | NoteProperty, bytes, int)
 
-class _Selections(typing.Generic[_State]):
+class _Selections(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: type[tables.HasOwner[tables.Owner]], properties: tables.Items[tables.Owner, tables.Tag],
@@ -275,7 +276,7 @@ class _Selections(typing.Generic[_State]):
         self, class_name: _ClassAndProperties, properties: _Sequence_[_ClassAndProperties] | _ClassAndProperties,
     ) -> _NoResult_: ...
 
-class _Writes:
+class _Writes(checks.Method):
     @_overload_
     def __call__(
         self, data_object: tables.NoDict, class_name: _KnownClass = ..., uuid: _Any_ = ...,
@@ -316,7 +317,7 @@ class _Writes:
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
 
-class _Deletes:
+class _Deletes(checks.Method):
     @_overload_
     def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
     @_overload_
@@ -340,7 +341,7 @@ class _Deletes:
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
 
-class _Updates:
+class _Updates(checks.Method):
     @_overload_
     def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
     @_overload_
@@ -364,7 +365,7 @@ class _Updates:
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
 
-class _Gets(typing.Generic[_State]):
+class _Gets(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -395,7 +396,7 @@ class _Gets(typing.Generic[_State]):
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.GetBuilder: ...
 
-class _Aggregates(typing.Generic[_State]):
+class _Aggregates(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -412,7 +413,7 @@ class _Aggregates(typing.Generic[_State]):
         self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
     ) -> queries.UnknownClassOrProperty: ...
 
-class _Objects:
+class _Objects(checks.Method, typing.Generic[_Pages]):
     @_overload_
     def __call__(
         self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
@@ -433,8 +434,8 @@ class _Objects:
     ) -> _Note_Object | None: ...
     @_overload_
     def __call__(
-        self, uuid: None = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
-        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+        self: _Objects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
+        with_vector: _Any_ = ..., class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> dicts.Page[_Note_Object] | None: ...
     @_overload_
     def __call__(
@@ -444,7 +445,7 @@ class _Objects:
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.JsonObject | None: ...
 
-class _Iterations:
+class _Iterations(checks.Method):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -476,7 +477,7 @@ class _Iterations:
         self, *args: checker.AnyArgument, **options: checker.AnyArgument,
     ) -> tables.Iterator[tables.JsonObject]: ...
 
-class _Exports:
+class _Exports(checks.Method):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -507,7 +508,7 @@ class _Exports:
         self, *args: checker.AnyArgument, **options: checker.AnyArgument,
     ) -> tables.Export[tables.JsonObject]: ...
 
-class _AsyncGets(typing.Generic[_State]):
+class _AsyncGets(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -538,7 +539,7 @@ class _AsyncGets(typing.Generic[_State]):
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AsyncGetBuilder: ...
 
-class _AsyncAggregates(typing.Generic[_State]):
+class _AsyncAggregates(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -555,7 +556,7 @@ class _AsyncAggregates(typing.Generic[_State]):
         self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
     ) -> queries.UnknownClassOrProperty: ...
 
-class _AsyncObjects:
+class _AsyncObjects(checks.Method, typing.Generic[_Pages]):
     @_overload_
     def __call__(
         self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
@@ -576,8 +577,8 @@ class _AsyncObjects:
     ) -> tables.Awaited[_Note_Object | None]: ...
     @_overload_
     def __call__(
-        self, uuid: None = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
-        class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
+        self: _AsyncObjects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
+        with_vector: _Any_ = ..., class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> tables.Awaited[dicts.Page[_Note_Object] | None]: ...
     @_overload_
     def __call__(
@@ -589,7 +590,7 @@ class _AsyncObjects:
         self, *args: checker.AnyArgument, **options: checker.AnyArgument,
     ) -> tables.Awaited[tables.JsonObject | None]: ...
 
-class _AsyncIterations:
+class _AsyncIterations(checks.Method):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -621,7 +622,7 @@ class _AsyncIterations:
         self, *args: checker.AnyArgument, **options: checker.AnyArgument,
     ) -> tables.AsyncIterator[tables.JsonObject]: ...
 
-class _AsyncExports:
+class _AsyncExports(checks.Method):
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
@@ -661,7 +662,8 @@ class TypedClient(resources.CheckedClient[_RestT_co_]):
     schema: resources.CheckedSchema[_KnownName]
     batch: resources.CheckedBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
     data_object: resources.CheckedDataObject[
-        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects[None], _Objects[tables.WithPages],
+        _Iterations, _Exports,
     ]
     query: resources.CheckedQuery[
         queries.TenantMissing, _Gets[queries.TenantMissing], _Aggregates[queries.TenantMissing],
@@ -675,7 +677,8 @@ class TenantClient(TypedClient[_RestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
     batch: resources.ReadyBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
     data_object: resources.ReadyDataObject[
-        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects, _Iterations, _Exports,
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Objects[None], _Objects[tables.WithPages],
+        _Iterations, _Exports,
     ]
     query: resources.CheckedQuery[
         queries.Ready, _Gets[queries.Ready], _Aggregates[queries.Ready], _Selections[queries.Ready],
@@ -688,7 +691,8 @@ class AsyncTypedClient(resources.AsyncCheckedClient[_AsyncRestT_co_]):
     schema: resources.AsyncCheckedSchema[_KnownName]
     batch: resources.AsyncCheckedBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
     data_object: resources.AsyncCheckedDataObject[
-        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects[None], _AsyncObjects[tables.WithPages],
+        _AsyncIterations, _AsyncExports,
     ]
     query: resources.AsyncCheckedQuery[
         queries.TenantMissing, _AsyncGets[queries.TenantMissing], _AsyncAggregates[queries.TenantMissing],
@@ -702,7 +706,8 @@ class AsyncTenantClient(AsyncTypedClient[_AsyncRestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
     batch: resources.AsyncReadyBatch[_KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _Deletes, _Updates]
     data_object: resources.AsyncReadyDataObject[
-        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects, _AsyncIterations, _AsyncExports,
+        _KnownName, _NameWithoutTenants, _ReferenceName, _Writes, _AsyncObjects[None], _AsyncObjects[tables.WithPages],
+        _AsyncIterations, _AsyncExports,
     ]
     query: resources.AsyncCheckedQuery[
         queries.Ready, _AsyncGets[queries.Ready], _AsyncAggregates[queries.Ready], _Selections[queries.Ready],

@@ -8,13 +8,13 @@ member.
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false
 
 from collections.abc import Mapping
-from typing import Any, Generic, Protocol, TypeAlias, TypeVar, overload
+from typing import Any, Generic, Never, Protocol, TypeAlias, TypeVar, overload
 
 from typing_extensions import TypeAliasType
 from weaviate_graphql import arguments
 
 from weaviate.classes._typing import checks, queries, tables
-from weaviate.classes._typing.by_checker import NoResult
+from weaviate.classes._typing.by_checker import ByChecker, NoResult
 from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.generated.resources import AsyncCheckedClient as AsyncCheckedClient
 from weaviate.classes._typing.generated.resources import CheckedClient as CheckedClient
@@ -31,16 +31,20 @@ class _Checks(
     checks.Checks[checks.LenientClassNames[_Dict, _Dict, str, _Dict, str, str], arguments.Arguments[str]], Protocol
 ): ...
 
-class _Nothing:
+class _AnyCall:
     def __call__(self, *args: Any, **options: Any) -> NoResult: ...
 
-class _ByName(Generic[_T_co]):
+_Nothing: TypeAlias = ByChecker[_AnyCall, Never]
+
+class _ByName(checks.Method, Generic[_T_co]):
+    @overload
+    def __call__(self, class_name: checks.Unchecked, *args: Any, **options: Any) -> Any: ...
     @overload
     def __call__(self, class_name: str, *args: Any, **options: Any) -> _T_co: ...
     @overload
     def __call__(self, class_name: type[Model], *args: Any, **options: Any) -> NoResult: ...
 
-class _Objects(Generic[_T_co]):
+class _Objects(checks.Method, Generic[_T_co]):
     @overload
     def __call__(self, *args: Any, class_name: str | None = None, **options: Any) -> _T_co: ...
     @overload
@@ -61,6 +65,7 @@ CheckedDataObject = TypeAliasType(
         str,
         str,
         _Nothing,
+        _Objects[Any],
         _Objects[Any],
         _ByName[tables.Iterator[Any]],
         _ByName[tables.Export[Any]],
@@ -98,6 +103,7 @@ AsyncCheckedDataObject = TypeAliasType(
         str,
         str,
         _Nothing,
+        _Objects[tables.Awaited[Any]],
         _Objects[tables.Awaited[Any]],
         _ByName[tables.AsyncIterator[Any]],
         _ByName[tables.AsyncExport[Any]],

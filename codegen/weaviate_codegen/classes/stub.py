@@ -53,6 +53,7 @@ _VARIABLES = """\
 _State = _TypeVar_("_State", bound=queries.TenantMissing)
 _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.Any)
 _Vector = _TypeVar_("_Vector", bound=str)
+_Pages = _TypeVar_("_Pages")
 """
 
 

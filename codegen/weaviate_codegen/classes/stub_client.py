@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
+_READS = ("Objects[None]", "Objects[tables.WithPages]", "Iterations", "Exports")
 _LONGEST_LIST = 1500
 """The characters that fit into a message beside the rest, on a screen of 24 lines."""
 
@@ -75,7 +76,7 @@ def _resources_for_objects(prefix: str, *, is_ready: bool) -> Iterator[str]:
     """Yield the resources that have tables. A client is ready if it has a tenant, or if no class needs one."""
     kind, state = ("Ready", "queries.Ready") if is_ready else ("Checked", "queries.TenantMissing")
     names = "_KnownName, _NameWithoutTenants, _ReferenceName"
-    reads = ", ".join(f"_{prefix}{table}" for table in ("Objects", "Iterations", "Exports"))
+    reads = ", ".join(f"_{prefix}{table}" for table in _READS)
     yield f"    batch: resources.{prefix}{kind}Batch[{names}, _Writes, _Deletes, _Updates]"
     yield f"    data_object: resources.{prefix}{kind}DataObject[{names}, _Writes, {reads}]"
     queries = f"_{prefix}Gets[{state}], _{prefix}Aggregates[{state}]"

@@ -34,7 +34,7 @@ _COMPUTED_SELECTION = f"properties: checker.BuiltNames[_Computed_] | _Computed_,
 
 
 class Tables:
-    """Writes the tables for the classes of a schema. A row is a signature without its name and `self`."""
+    """Writes the tables for the classes of a schema. A row is a signature without its name and a plain `self`."""
 
     def __init__(self, classes: Sequence[Class], dicts: Dicts) -> None:
         self._classes, self._name = classes, dicts.name
@@ -45,14 +45,14 @@ class Tables:
         choices = [f"{literal([item.name])} | {self._name(item, 'Property')}" for item in self._classes]
         yield f'_ClassAndProperties = _TypeVar_("_ClassAndProperties", {", ".join([*choices, "bytes", "int"])})\n'
         # pyright explains only the errors of a union's last member, and puts those without a type parameter first.
-        yield _table("_Selections(typing.Generic[_State])", self._selections())
+        yield _table("_Selections", self._selections(), "_State")
         yield _table("_Writes", self._writes())
         yield _table("_Deletes", self._deletes())
         yield _table("_Updates", self._updates())
         for prefix in "", "Async":
-            yield _table(f"_{prefix}Gets(typing.Generic[_State])", self._gets(prefix))
-            yield _table(f"_{prefix}Aggregates(typing.Generic[_State])", self._aggregates(prefix))
-            yield _table(f"_{prefix}Objects", self._objects(prefix))
+            yield _table(f"_{prefix}Gets", self._gets(prefix), "_State")
+            yield _table(f"_{prefix}Aggregates", self._aggregates(prefix), "_State")
+            yield _table(f"_{prefix}Objects", self._objects(prefix), "_Pages")
             yield _table(f"_{prefix}Iterations", self._readers(f"tables.{prefix}Iterator", with_vectors=False))
             yield _table(f"_{prefix}Exports", self._readers(f"tables.{prefix}Export", with_vectors=True))
 
@@ -144,19 +144,23 @@ class Tables:
     def _objects(self, prefix: str) -> Iterator[str]:
         """Yield the rows of `get` and `get_by_id`."""
 
-        def row(uuid: str, class_name: str, result: str, rest: str = _REST) -> str:
-            result = f"tables.Awaited[{result} | None]" if prefix else f"{result} | None"
-            return f"({uuid}, {_BEFORE_CLASS}, {class_name} = ..., {rest}) -> {result}"
+        def result(type_: str) -> str:
+            return f"tables.Awaited[{type_} | None]" if prefix else f"{type_} | None"
 
+        def row(uuid: str, class_name: str, type_: str, rest: str = _REST) -> str:
+            return f"({uuid}, {_BEFORE_CLASS}, {class_name} = ..., {rest}) -> {result(type_)}"
+
+        # With these rows in `get_by_id`, a uuid of the type `Any` would fit two rows, and the result would be `Any`.
+        of_get = f"self: _{prefix}Objects[tables.WithPages]"
         any_uuid, plain = "uuid: _Any_ = ...", "tables.JsonObject"
         yield row(any_uuid, "class_name: None", plain)
         yield row(any_uuid, _UNLISTED, plain, _UNLISTED_REST)
         yield f"(*args: _Any_, {_TYPED}, {_OPTIONS}) -> _NoResult_"
         for item in self._classes:
             yield row("uuid: _UUID_", _named(item), self._name(item, "Object"))
-            yield row("uuid: None = ...", _named(item), f"dicts.Page[{self._name(item, 'Object')}]")
+            yield row(f"{of_get}, uuid: None = ...", _named(item), f"dicts.Page[{self._name(item, 'Object')}]")
         yield row(any_uuid, _UNKNOWN, plain)
-        yield f"({_ANY_CALL}) -> {f'tables.Awaited[{plain} | None]' if prefix else f'{plain} | None'}"
+        yield f"({_ANY_CALL}) -> {result(plain)}"
 
     def _readers(self, reader: str, *, with_vectors: bool) -> Iterator[str]:
         """Yield the rows of `iterate` or `export`."""
@@ -179,6 +183,8 @@ def _named(item: Class) -> str:
     return f"class_name: {literal([item.name])}"
 
 
-def _table(head: str, rows: Iterable[str]) -> str:
-    methods = (f"    @_overload_\n    def __call__(self, {row.removeprefix('(')}: ...\n" for row in rows)
-    return f"class {head}:\n{''.join(methods)}"
+def _table(name: str, rows: Iterable[str], parameter: str = "") -> str:
+    signatures = (row if row.startswith("(self") else f"(self, {row.removeprefix('(')}" for row in rows)
+    methods = (f"    @_overload_\n    def __call__{signature}: ...\n" for signature in signatures)
+    bases = "checks.Method" + f", typing.Generic[{parameter}]" * bool(parameter)
+    return f"class {name}({bases}):\n{''.join(methods)}"

@@ -111,14 +111,13 @@ class Methods:
     # The methods whose table checks a class name
 
     def _write(self, method: Signature) -> Iterator[Signature]:
+        no_model = method.type_of("data_object").removesuffix(" | Model")
         if self._checker is Checker.OTHERS:
             yield method.without("class_name").typed(data_object="Model")
-            yield method.typed(class_name="ClassName").required_up_to("class_name")
+            yield method.typed(data_object=no_model, class_name="ClassName").required_up_to("class_name")
+            yield method.typed(data_object="Model", class_name="str").required_up_to("class_name")
             return
-        by_name = method.typed(
-            data_object=method.type_of("data_object").removesuffix(" | Model"), class_name="ClassName"
-        )
-        by_name = by_name.required_up_to("class_name")
+        by_name = method.typed(data_object=no_model, class_name="ClassName").required_up_to("class_name")
         if method.name in {"replace", "update"}:
             by_name = by_name.typed(uuid="UUID").required_up_to("uuid")
         yield self._with_enums(method.without("class_name").typed(data_object="Model"))

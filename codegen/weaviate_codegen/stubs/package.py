@@ -41,7 +41,7 @@ elif TYPE_CHECKING_WITH_PYREFLY or "ty" == "ty":
 else:
 {pyright}
 '''
-_EXPORTED = r"(?m)^class (\w*(?:Checked|Clauses|Ready)\w*)"
+_EXPORTED = r"(?m)^class (\w*(?:Checked|Clauses|Ready)(?!Property|Reference)\w*)"
 _TYPING = "weaviate.classes._typing"
 _IMPORTS = {
     "collections.abc": "Sequence",
@@ -56,10 +56,11 @@ _IMPORTS = {
     "weaviate.gql.searches": "HybridFusion",
     "weaviate.gql.selection": "Properties",
     "weaviate.types": "UUID ClassName JsonObject PydanticModel SequenceNotStr",
+    f"{_TYPING}.checks": "Method",
     _TYPING: "checks dicts queries selections tables",
     f"{_TYPING}.for_{{checker}}": (
-        "COMPUTED Additions AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker ClassNeedsTenant Computed Either "
-        "NoResult NoTypo ObjectNeedsTenant Or Rough Unpacked Untyped Variable"
+        "COMPUTED Additions Also AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker ClassNeedsTenant Computed Either "
+        "NoResult NoTypo ObjectNeedsTenant Or Rough Table Unpacked Untyped Variable"
     ),
     f"{_TYPING}.for_pyright": (
         "ComputedDict ComputedDictsOr ComputedNamesOr FilterWithComputedOperator OperandsWithComputedOperator "

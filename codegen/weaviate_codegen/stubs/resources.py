@@ -41,7 +41,7 @@ RESOURCES = {
     "DataObject": Resource(
         ("data.crud_data", "aio.data"),
         "Client.data_object",
-        f"{_NAMES}, _Writes, _Objects, _Iterations, _Exports",
+        f"{_NAMES}, _Writes, _Objects, _Pages, _Iterations, _Exports",
     ),
     "Query": Resource(("gql.query", "aio.query"), "Client.query", "_State, _Gets, _Aggregates, _Selections"),
     "Property": Resource(("schema.properties.crud_properties", "aio.schema"), "Schema.property"),
@@ -54,7 +54,7 @@ _TABLES = {
     "Batch.update_objects": "_Updates",
     "DataObject.create": "_Writes",
     "DataObject.export": "_Exports",
-    "DataObject.get": "_Objects",
+    "DataObject.get": "_Pages",
     "DataObject.get_by_id": "_Objects",
     "DataObject.iterate": "_Iterations",
     "DataObject.replace": "_Writes",
@@ -82,7 +82,7 @@ def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
     for key in NEEDS_TENANT:
         name, method = key.split(".")
         definition = sources.methods(RESOURCES[name].modules[0], name)[method][-1]
-        # Messages show this name. pyright sorts a union by name, and infers a lambda from its last member.
+        # Messages show this name.
         title = f"AddTenantTo{_title(key).removeprefix('DataObject')}"
         checks[key] = _Callable(title, tenant_checks(definition, key, checker), checker)
         yield from checks[key].lines()
@@ -113,7 +113,7 @@ class _Callable:
         return self.name + self.parameters.replace("_Result", self.result)
 
     def lines(self) -> Iterator[str]:
-        yield f"\nclass {self.name}{f'(Generic{self.parameters})' if self.parameters else ''}:"
+        yield f"\nclass {self.name}(Method{f', Generic{self.parameters}' if self.parameters else ''}):"
         yield from overloads([replace(each, name="__call__") for each in self.signatures], self.checker)
 
 
@@ -187,13 +187,20 @@ def _inner_resources(name: str, prefix: str) -> Iterator[str]:
 
 
 def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> Iterator[str]:
-    """Yield a method as the union of all that a call must fit, and the docstring that editors show for it."""
-    table = _TABLES.get(key)
-    if signature.checker is Checker.OTHERS and table in _WITHOUT_RESULTS:  # there, these would check nothing
-        table = None
-    members = [str(each) for each in (signature, tenant_check, table) if each]
+    """Yield a method as the union of all that a call must fit, and the docstring that editors show for it.
+
+    pyright sorts a union by name. It infers a lambda from the last member, and explains only that member's errors in
+    full. So `Also` comes before the signature, and `Table` after it.
+    """
+    members, table = [str(signature)], _TABLES.get(key)
+    if tenant_check:
+        members.append(f"Also[{tenant_check}]")
     if key == "Query.get" and signature.checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
-        members.append("_Selections")
+        members.append(f"Table[{table} | _Selections]")
+    elif table and table not in _WITHOUT_RESULTS:
+        members.append(f"Table[{table}]")
+    elif table and signature.checker is not Checker.OTHERS:  # there, it would check nothing
+        members.append(f"Also[{table}]")
     yield wrap(f"    {key.partition('.')[2]}: {' | '.join(members)}")
     if signature.checker is not Checker.MYPY:
         yield f'    """{signature.signatures[0].summary}"""'

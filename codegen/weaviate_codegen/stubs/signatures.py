@@ -51,7 +51,7 @@ class Signature:
     def summary(self) -> str:
         """The docstring of an overload that is not the first."""
         if any(item.default == "COMPUTED" for item in self.parameters):
-            return "For a computed argument."
+            return "For a computed value."
         return re.split(r"(?<=\.)\s", self.docstring)[0]
 
     def type_of(self, name: str) -> str:

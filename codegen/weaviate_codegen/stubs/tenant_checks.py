@@ -39,8 +39,8 @@ An object that was read or written knows its tenant. That is why `update_objects
 """
 
 _ARGS = Parameter("*args", "Any", None, is_keyword=False)
-_KWARGS = Parameter("**kwargs", "Any", None, is_keyword=True)
-_DOCSTRING = "A multi-tenant class needs a tenant."
+_KWARGS = Parameter("**rest", "Any", None, is_keyword=True)
+_DOCSTRING = "Check the tenant."
 
 
 def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signature]:
@@ -49,7 +49,11 @@ def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signatu
     anything = replace(anything, is_async=False, docstring=_DOCSTRING)
     checks = [*_without_tenant(anything, method, NEEDS_TENANT[key], checker), *_with_tenant(anything)]
     if checker is Checker.MYPY:
+        # mypy reports the first overload that fits roughly. This one takes no call, and lists no names.
+        checks.insert(0, _up_to(anything, _class_parameter(method), "ClassNeedsTenant", is_required=True))
         checks += _for_mypy(anything, NEEDS_TENANT[key])
+    elif checker is Checker.PYRIGHT:
+        checks.append(_up_to(anything, _class_parameter(method), "Computed", is_required=True).for_computed(checker))
     return checks
 
 
@@ -65,9 +69,6 @@ def _without_tenant(anything: Signature, method: Signature, first: str | None, c
         yield _up_to(anything, name, f"{classes} | None")
     else:
         yield _up_to(anything.required_up_to(name), name, classes)
-    if checker is not Checker.OTHERS:
-        computed = "Computed | Variable[_String]" if checker is Checker.MYPY else "Computed"
-        yield _up_to(anything, name, computed, is_required=True).for_computed(checker)
 
 
 def _with_tenant(anything: Signature) -> Iterator[Signature]:
@@ -77,13 +78,13 @@ def _with_tenant(anything: Signature) -> Iterator[Signature]:
 
 
 def _for_mypy(anything: Signature, first: str | None) -> Iterator[Signature]:
-    """Yield the overloads for a dict in a variable, and those whose parameter mypy names in its message."""
+    """Yield the overload that mypy reports for a typed object, then those for computed arguments."""
+    if first == "queries.NeedsNoTenant":
+        yield _up_to(anything, "data_object", "ObjectNeedsTenant")
+    yield _up_to(anything, _class_parameter(anything), "Computed | Variable[_String]", is_required=True)
     for name in "data_object", "where":
         if anything.type_of(name):  # such a call takes any class name, such as an alias
             yield _up_to(anything.required(name, "Any"), name, "BuiltDict[Computed]")
-    yield _up_to(anything, _class_parameter(anything), "ClassNeedsTenant", is_required=True)
-    if first == "queries.NeedsNoTenant":
-        yield _up_to(anything, "data_object", "ObjectNeedsTenant")
 
 
 def _class_parameter(method: Signature) -> str:

@@ -1,5 +1,8 @@
 """Calls for a schema of 20 classes. Checkers flag only the marked lines."""
 
+import asyncio
+from collections.abc import Callable
+from functools import partial
 from typing import Any, assert_type
 
 import wide
@@ -74,6 +77,20 @@ def calls_in_a_loop(client: TypedClient, uuids: list[str], tenant: str) -> None:
 def functions_get_their_argument(client: TypedClient) -> None:
     client.batch.import_objects([{"key": "a"}], Thing0, uuid=lambda row: row["key"])
     client.batch.update_objects("Thing0", [{"key": "a"}], uuid=lambda row: row["key"], vector=lambda row: row["v"])
+
+
+async def methods_are_values(client: TypedClient, uuid: str) -> Callable[[Thing0], str]:
+    await asyncio.to_thread(client.data_object.create, Thing17(name17="a"), tenant="anna")
+    await asyncio.to_thread(client.data_object.delete, uuid, "Thing0")
+    await asyncio.to_thread(client.data_object.get_by_id, uuid, class_name=Thing0)
+    partial(client.batch.add_data_object, class_name="Thing0")({"name0": "a"})
+    print(client.data_object.create.__name__, client.query.get.__name__)
+    return client.data_object.create
+
+
+def a_uuid_of_unknown_type(client: TypedClient, request: dict[str, Any]) -> None:
+    found = client.data_object.get_by_id(request["id"], class_name="Thing0")
+    print(found["properties"])  # mistake
 
 
 def one_name_by_keyword(client: TypedClient) -> None:

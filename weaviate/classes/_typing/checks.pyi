@@ -8,7 +8,7 @@ generated package, the installed one or that of `--api`.
 # mypy: disable-error-code="assignment, misc"
 # pyright: reportInvalidTypeVarUse=false, reportIncompatibleVariableOverride=false
 
-from typing import Generic, Protocol, TypeVar
+from typing import Any, Generic, Protocol, TypeVar
 
 from weaviate.gql.searches import Boost
 from weaviate.types import AnyDict
@@ -36,6 +36,13 @@ class Unchecked(str):
     """Only the result of `unchecked(name)` is one."""
 
     __slots__ = ()
+
+class Method:
+    """The base of the callables that stand for a method."""
+
+    __name__: str
+    __qualname__: str
+    def __call__(self, *args: Any, **options: Any) -> Any: ...
 
 class Checks(Protocol[_Names_co, _Arguments_co]):
     """Its subclasses are protocols without members too, so each fits the others.

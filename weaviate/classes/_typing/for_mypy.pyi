@@ -32,6 +32,10 @@ ByChecker = TypeAliasType("ByChecker", _U, type_params=(_T, _U))
 
 NoResult: TypeAlias = Never
 
+# mypy takes a union of callables for a `Callable`. In a wrapper, they would not work with `functools.partial`.
+Also = TypeAliasType("Also", _T, type_params=(_T,))
+Table = TypeAliasType("Table", _T, type_params=(_T,))
+
 # Strings
 
 Computed = Unchecked
@@ -116,7 +120,7 @@ class _Object(Protocol[_T_co]):
 _AddTenant: TypeAlias = Literal["(add tenant= for a multi-tenant class, or use client.with_options(tenant=...))"]
 ClassNeedsTenant: TypeAlias = _AddTenant | Rough | type[Never]
 ObjectNeedsTenant: TypeAlias = _AddTenant | _Object[Never]
-UnknownClassOrWrongProperties: TypeAlias = Literal["(a class that fits the other arguments)"] | Rough
+UnknownClassOrWrongProperties: TypeAlias = Literal["(a class that fits the other arguments)"] | Rough | type[Never]
 
 UnknownClassOrWrongPropertiesOrNoTenant: TypeAlias = Literal[
     "(a class that fits the other arguments, and tenant= if it is multi-tenant)"

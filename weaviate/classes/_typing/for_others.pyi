@@ -29,6 +29,11 @@ ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
 
 NoResult: TypeAlias = Never
 
+class Also(Any, Generic[_T_co]):  # as a subclass of `Any`, it fits every `Callable`
+    __call__: _T_co
+
+class Table(Also[_T_co]): ...
+
 # Strings
 
 Computed: TypeAlias = str

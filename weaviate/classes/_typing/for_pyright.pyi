@@ -12,6 +12,7 @@ An overload can't have both. After the keyword, pyright would infer the keys of 
 
 # mypy: ignore-errors
 # pyright: reportInvalidTypeVarUse=false, reportIncompatibleMethodOverride=false, reportOverlappingOverload=false
+# pyright: reportIncompatibleVariableOverride=false
 # ruff: noqa: PYI001, PYI011
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -20,7 +21,7 @@ from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAl
 from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
-from weaviate.classes._typing.checks import Unchecked, Widens
+from weaviate.classes._typing.checks import Method, Unchecked, Widens
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql.get import LinkTo
@@ -42,6 +43,17 @@ ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
 # If only some overloads return `Never`, pyright checks each call once more, to see if it returns. That takes time, and
 # the types that it infers for the arguments there replace those that the other members of the union need.
 NoResult = TypeVar("NoResult", bound=Never, default=Never)
+
+# pyright asks the descriptor only in a call. If the method is passed as a value, these members take any arguments.
+class _InCalls(Generic[_T_co, _U_co]):
+    def __get__(self, instance: object, owner: object, /) -> _T_co: ...
+    def __call__(self, *args: Any, **kwargs: Any) -> _U_co: ...
+
+class Also(Method, Generic[_T_co]):
+    __call__: _InCalls[_T_co, Never]
+
+class Table(Method, Generic[_T_co]):
+    __call__: _InCalls[_T_co, Any]
 
 # Strings
 

@@ -41,11 +41,15 @@ __all__ = [
     "NoDict",
     "Owner",
     "Tag",
+    "WithPages",
 ]
 
 _T = TypeVar("_T")
 
 Awaited: TypeAlias = Coroutine[Any, Any, _T]
+
+class WithPages:
+    """Turns on the rows for a read without a uuid."""
 
 NoDict: TypeAlias = Model | PydanticModel | str | PathLike[str]
 """The objects of a write whose keys no table checks."""

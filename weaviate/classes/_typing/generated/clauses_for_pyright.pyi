@@ -154,7 +154,7 @@ class _TypedSearches(Generic[A, VectorName]):
         self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: Vector,
@@ -167,7 +167,7 @@ class _TypedSearches(Generic[A, VectorName]):
         content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
@@ -188,7 +188,7 @@ class _TypedSearches(Generic[A, VectorName]):
         self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: Sequence[str],
@@ -201,7 +201,7 @@ class _TypedSearches(Generic[A, VectorName]):
         content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
@@ -218,7 +218,7 @@ class _TypedSearches(Generic[A, VectorName]):
         self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | Model | Ref[Any],
@@ -231,7 +231,7 @@ class _TypedSearches(Generic[A, VectorName]):
         content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
@@ -248,7 +248,7 @@ class _TypedSearches(Generic[A, VectorName]):
         self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media, encode: bool = True,
@@ -261,7 +261,7 @@ class _TypedSearches(Generic[A, VectorName]):
         encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,
@@ -333,7 +333,7 @@ class _Searches:
         content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]], content: _Dict,
@@ -355,7 +355,7 @@ class _Searches:
         content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]], content: _Dict,
@@ -374,7 +374,7 @@ class _Searches:
         *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: _Dict,
@@ -393,7 +393,7 @@ class _Searches:
         encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: _Dict, encode: bool = True,

@@ -46,6 +46,8 @@ from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
 from weaviate.classes._typing import tables
+from weaviate.classes._typing.checks import Method
+from weaviate.classes._typing.for_mypy import Also
 from weaviate.classes._typing.for_mypy import BuiltDict
 from weaviate.classes._typing.for_mypy import BuiltNames
 from weaviate.classes._typing.for_mypy import ClassNeedsTenant
@@ -55,6 +57,7 @@ from weaviate.classes._typing.for_mypy import NoResult
 from weaviate.classes._typing.for_mypy import ObjectNeedsTenant
 from weaviate.classes._typing.for_mypy import Or
 from weaviate.classes._typing.for_mypy import Rough
+from weaviate.classes._typing.for_mypy import Table
 from weaviate.classes._typing.for_mypy import Variable
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
@@ -111,326 +114,327 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Pages = TypeVar("_Pages", covariant=True)
 _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
-class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
+class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never: ...
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
     @overload
-    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToBatchAddReference(Generic[_Untenanted]):
+class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: ClassNeedsTenant, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
-        **kwargs: Any,
+        **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: ClassNeedsTenant, *args: Any, **kwargs: Any,
+        self, from_object_uuid: Any, from_object_class_name: Computed | Variable[_String], *args: Any, **rest: Any,
     ) -> Never: ...
 
-class AddTenantToBatchDeleteObjects(Generic[_Untenanted]):
+class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, class_name: Any, where: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: Any, where: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToBatchImportObjects(Generic[_Untenanted]):
+class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToCreate(Generic[_Untenanted]):
+class AddTenantToCreate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never: ...
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
-
-class AddTenantToDelete(Generic[_Untenanted]):
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToDelete(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
-
-class AddTenantToExists(Generic[_Untenanted]):
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToExists(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToExport(Generic[_Untenanted]):
+class AddTenantToExport(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, where: BuiltDict[Computed], **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
 
-class AddTenantToGet(Generic[_Untenanted]):
+class AddTenantToGet(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
 
-class AddTenantToGetById(Generic[_Untenanted]):
+class AddTenantToGetById(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
 
-class AddTenantToIterate(Generic[_Untenanted]):
+class AddTenantToIterate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, *args: Any, where: BuiltDict[Computed], **kwargs: Any) -> Never: ...
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
 
-class AddTenantToReplace(Generic[_Untenanted]):
+class AddTenantToReplace(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
     @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToUpdate(Generic[_Untenanted]):
+class AddTenantToUpdate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never: ...
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
     @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
-class AddTenantToReferenceAdd(Generic[_Untenanted]):
+class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never: ...
+
+class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **kwargs: Any,
+        **rest: Any,
     ) -> Never: ...
-
-class AddTenantToReferenceDelete(Generic[_Untenanted]):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
 
-class AddTenantToReferenceUpdate(Generic[_Untenanted]):
+class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never: ...
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never: ...
 
 class CheckedBackup(Backup, Generic[_KnownName]):
@@ -605,7 +609,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
 
-class BatchAddDataObject(Generic[_Result]):
+class BatchAddDataObject(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -627,7 +631,7 @@ class BatchAddDataObject(Generic[_Result]):
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> _Result: ...
 
-class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
+class BatchAddReference(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model] | Rough,
@@ -652,7 +656,7 @@ class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
         to_object_class_name: Computed, tenant: str | None = None,
     ) -> _Result: ...
 
-class BatchImportObjects(Generic[_KnownName]):
+class BatchImportObjects(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
@@ -678,7 +682,7 @@ class BatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
 
-class AsyncBatchImportObjects(Generic[_KnownName]):
+class AsyncBatchImportObjects(Method, Generic[_KnownName]):
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model] | Rough, *, uuid: UuidSource = None,
@@ -704,7 +708,7 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
 
-class BatchUpdateObjects:
+class BatchUpdateObjects(Method):
     @overload
     def __call__(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -730,7 +734,7 @@ class BatchUpdateObjects:
         **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
 
-class AsyncBatchUpdateObjects:
+class AsyncBatchUpdateObjects(Method):
     @overload
     async def __call__(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -756,7 +760,7 @@ class AsyncBatchUpdateObjects:
         **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
 
-class BatchDeleteObjects(Generic[_Result]):
+class BatchDeleteObjects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output | Rough = "minimal",
@@ -812,19 +816,20 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None,
     ) -> Self: ...
-    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    add_reference: BatchAddReference[_KnownName, _Reference, None] | AddTenantToBatchAddReference[_Untenanted]
-    import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    update_objects: BatchUpdateObjects | _Updates
+    add_data_object: BatchAddDataObject[str] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
+    add_reference: BatchAddReference[_KnownName, _Reference, None] | Also[AddTenantToBatchAddReference[_Untenanted]]
+    import_objects: BatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
+    update_objects: BatchUpdateObjects | Also[_Updates]
     delete_objects: (
-        BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+        BatchDeleteObjects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects[_Untenanted]]
+        | Also[_Deletes]
     )
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | _Writes
+    add_data_object: BatchAddDataObject[str] | Also[_Writes]
     add_reference: BatchAddReference[_KnownName, _Reference, None]
     import_objects: BatchImportObjects[_KnownName]
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | Also[_Deletes]
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -859,22 +864,25 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None,
     ) -> Self: ...
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
-    add_reference: (
-        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToBatchAddReference[_Untenanted]
+    add_data_object: (
+        BatchAddDataObject[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
     )
-    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
-    update_objects: AsyncBatchUpdateObjects | _Updates
+    add_reference: (
+        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
+        | Also[AddTenantToBatchAddReference[_Untenanted]]
+    )
+    import_objects: AsyncBatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
+    update_objects: AsyncBatchUpdateObjects | Also[_Updates]
     delete_objects: (
-        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects[_Untenanted]
-        | _Deletes
+        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
+        | Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
     )
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | Also[_Writes]
     add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
     import_objects: AsyncBatchImportObjects[_KnownName]
-    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
+    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | Also[_Deletes]
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     @overload
@@ -904,7 +912,7 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
         self, class_name: ClassName | None = None, *, output: Computed,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
+class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
@@ -937,7 +945,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
         consistency_level: Computed, tenant: str | None = None,
     ) -> _Result: ...
 
-class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
+class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
@@ -970,7 +978,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
         consistency_level: Computed, tenant: str | None = None,
     ) -> _Result: ...
 
-class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
+class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any] | Rough,
@@ -1008,9 +1016,9 @@ class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
     ) -> _Result: ...
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, None] | AddTenantToReferenceAdd[_Untenanted]
-    delete: ReferenceDelete[_KnownName, _Reference, None] | AddTenantToReferenceDelete[_Untenanted]
-    update: ReferenceUpdate[_KnownName, _Reference, None] | AddTenantToReferenceUpdate[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, None] | Also[AddTenantToReferenceAdd[_Untenanted]]
+    delete: ReferenceDelete[_KnownName, _Reference, None] | Also[AddTenantToReferenceDelete[_Untenanted]]
+    update: ReferenceUpdate[_KnownName, _Reference, None] | Also[AddTenantToReferenceUpdate[_Untenanted]]
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     add: ReferenceAdd[_KnownName, _Reference, None]
@@ -1018,16 +1026,20 @@ class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     update: ReferenceUpdate[_KnownName, _Reference, None]
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceAdd[_Untenanted]
-    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceDelete[_Untenanted]
-    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceUpdate[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceAdd[_Untenanted]]
+    delete: (
+        ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceDelete[_Untenanted]]
+    )
+    update: (
+        ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceUpdate[_Untenanted]]
+    )
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
     add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
     delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
     update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
 
-class DataObjectCreate(Generic[_Result]):
+class DataObjectCreate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1058,7 +1070,7 @@ class DataObjectCreate(Generic[_Result]):
         tenant: str | None = None,
     ) -> _Result: ...
 
-class DataObjectUpdate(Generic[_Result]):
+class DataObjectUpdate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1089,7 +1101,7 @@ class DataObjectUpdate(Generic[_Result]):
         tenant: str | None = None,
     ) -> _Result: ...
 
-class DataObjectReplace(Generic[_Result]):
+class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1120,7 +1132,7 @@ class DataObjectReplace(Generic[_Result]):
         tenant: str | None = None,
     ) -> _Result: ...
 
-class DataObjectGetById:
+class DataObjectGetById(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1151,7 +1163,7 @@ class DataObjectGetById:
         tenant: str | None = None,
     ) -> NoResult: ...
 
-class AsyncDataObjectGetById:
+class AsyncDataObjectGetById(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1182,7 +1194,7 @@ class AsyncDataObjectGetById:
         tenant: str | None = None,
     ) -> NoResult: ...
 
-class DataObjectGet:
+class DataObjectGet(Method):
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -1231,7 +1243,7 @@ class DataObjectGet:
         tenant: str | None = None,
     ) -> NoResult: ...
 
-class AsyncDataObjectGet:
+class AsyncDataObjectGet(Method):
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -1280,7 +1292,7 @@ class AsyncDataObjectGet:
         tenant: str | None = None,
     ) -> NoResult: ...
 
-class DataObjectIterate:
+class DataObjectIterate(Method):
     @overload
     def __call__(
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1341,7 +1353,7 @@ class DataObjectIterate:
         consistency_level: Computed,
     ) -> NoResult: ...
 
-class AsyncDataObjectIterate:
+class AsyncDataObjectIterate(Method):
     @overload
     def __call__(
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1402,7 +1414,7 @@ class AsyncDataObjectIterate:
         consistency_level: Computed,
     ) -> NoResult: ...
 
-class DataObjectExport:
+class DataObjectExport(Method):
     @overload
     def __call__(
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1463,7 +1475,7 @@ class DataObjectExport:
         progress: bool | None = None, consistency_level: Computed,
     ) -> NoResult: ...
 
-class AsyncDataObjectExport:
+class AsyncDataObjectExport(Method):
     @overload
     def __call__(
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1524,7 +1536,7 @@ class AsyncDataObjectExport:
         progress: bool | None = None, consistency_level: Computed,
     ) -> NoResult: ...
 
-class DataObjectDelete(Generic[_KnownName, _Result]):
+class DataObjectDelete(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1541,7 +1553,7 @@ class DataObjectDelete(Generic[_KnownName, _Result]):
         tenant: str | None = None,
     ) -> _Result: ...
 
-class DataObjectExists(Generic[_KnownName, _Result]):
+class DataObjectExists(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None | Rough = None,
@@ -1559,18 +1571,18 @@ class DataObjectExists(Generic[_KnownName, _Result]):
     ) -> _Result: ...
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | AddTenantToCreate[_Untenanted] | _Writes
-    update: DataObjectUpdate[None] | AddTenantToUpdate[_Untenanted] | _Writes
-    replace: DataObjectReplace[None] | AddTenantToReplace[_Untenanted] | _Writes
-    get_by_id: DataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
-    get: DataObjectGet | AddTenantToGet[_Untenanted] | _Objects
-    iterate: DataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
-    export: DataObjectExport | AddTenantToExport[_Untenanted] | _Exports
-    delete: DataObjectDelete[_KnownName, None] | AddTenantToDelete[_Untenanted]
-    exists: DataObjectExists[_KnownName, bool] | AddTenantToExists[_Untenanted]
+    create: DataObjectCreate[str] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
+    update: DataObjectUpdate[None] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
+    replace: DataObjectReplace[None] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
+    get_by_id: DataObjectGetById | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
+    get: DataObjectGet | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
+    iterate: DataObjectIterate | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
+    export: DataObjectExport | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
+    delete: DataObjectDelete[_KnownName, None] | Also[AddTenantToDelete[_Untenanted]]
+    exists: DataObjectExists[_KnownName, bool] | Also[AddTenantToExists[_Untenanted]]
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
@@ -1582,31 +1594,33 @@ class CheckedDataObject(
         uuid: UUID | None = None, vector: VectorInput | None = None,
     ) -> responses.Validation: ...
 
-class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
+class ReadyDataObject(
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
+):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | _Writes
-    update: DataObjectUpdate[None] | _Writes
-    replace: DataObjectReplace[None] | _Writes
-    get_by_id: DataObjectGetById | _Objects
-    get: DataObjectGet | _Objects
-    iterate: DataObjectIterate | _Iterations
-    export: DataObjectExport | _Exports
+    create: DataObjectCreate[str] | Also[_Writes]
+    update: DataObjectUpdate[None] | Also[_Writes]
+    replace: DataObjectReplace[None] | Also[_Writes]
+    get_by_id: DataObjectGetById | Table[_Objects]
+    get: DataObjectGet | Table[_Pages]
+    iterate: DataObjectIterate | Table[_Iterations]
+    export: DataObjectExport | Table[_Exports]
     delete: DataObjectDelete[_KnownName, None]
     exists: DataObjectExists[_KnownName, bool]
 
 class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate[_Untenanted] | _Writes
-    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate[_Untenanted] | _Writes
-    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace[_Untenanted] | _Writes
-    get_by_id: AsyncDataObjectGetById | AddTenantToGetById[_Untenanted] | _Objects
-    get: AsyncDataObjectGet | AddTenantToGet[_Untenanted] | _Objects
-    iterate: AsyncDataObjectIterate | AddTenantToIterate[_Untenanted] | _Iterations
-    export: AsyncDataObjectExport | AddTenantToExport[_Untenanted] | _Exports
-    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | AddTenantToDelete[_Untenanted]
-    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | AddTenantToExists[_Untenanted]
+    create: DataObjectCreate[tables.Awaited[str]] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
+    update: DataObjectUpdate[tables.Awaited[None]] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
+    replace: DataObjectReplace[tables.Awaited[None]] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
+    get_by_id: AsyncDataObjectGetById | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
+    get: AsyncDataObjectGet | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
+    iterate: AsyncDataObjectIterate | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
+    export: AsyncDataObjectExport | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | Also[AddTenantToDelete[_Untenanted]]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | Also[AddTenantToExists[_Untenanted]]
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
@@ -1619,20 +1633,20 @@ class AsyncCheckedDataObject(
     ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | _Writes
-    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
-    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
-    get_by_id: AsyncDataObjectGetById | _Objects
-    get: AsyncDataObjectGet | _Objects
-    iterate: AsyncDataObjectIterate | _Iterations
-    export: AsyncDataObjectExport | _Exports
+    create: DataObjectCreate[tables.Awaited[str]] | Also[_Writes]
+    update: DataObjectUpdate[tables.Awaited[None]] | Also[_Writes]
+    replace: DataObjectReplace[tables.Awaited[None]] | Also[_Writes]
+    get_by_id: AsyncDataObjectGetById | Table[_Objects]
+    get: AsyncDataObjectGet | Table[_Pages]
+    iterate: AsyncDataObjectIterate | Table[_Iterations]
+    export: AsyncDataObjectExport | Table[_Exports]
     delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
     exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
 
-class QueryGet(Generic[_State]):
+class QueryGet(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
@@ -1673,7 +1687,7 @@ class QueryGet(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
 
-class AsyncQueryGet(Generic[_State]):
+class AsyncQueryGet(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
@@ -1714,7 +1728,7 @@ class AsyncQueryGet(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
 
-class QueryAggregate(Generic[_State]):
+class QueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult: ...
     @overload
@@ -1728,7 +1742,7 @@ class QueryAggregate(Generic[_State]):
     @overload
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
 
-class AsyncQueryAggregate(Generic[_State]):
+class AsyncQueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult: ...
     @overload
@@ -1743,12 +1757,12 @@ class AsyncQueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | _Gets
-    aggregate: QueryAggregate[_State] | _Aggregates
+    get: QueryGet[_State] | Table[_Gets]
+    aggregate: QueryAggregate[_State] | Table[_Aggregates]
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | _Gets
-    aggregate: AsyncQueryAggregate[_State] | _Aggregates
+    get: AsyncQueryGet[_State] | Table[_Gets]
+    aggregate: AsyncQueryAggregate[_State] | Table[_Aggregates]
 
 class CheckedProperty(Property, Generic[_KnownName]):
     @overload

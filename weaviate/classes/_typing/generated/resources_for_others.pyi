@@ -40,7 +40,10 @@ from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
 from weaviate.classes._typing import tables
+from weaviate.classes._typing.checks import Method
+from weaviate.classes._typing.for_others import Also
 from weaviate.classes._typing.for_others import NoResult
+from weaviate.classes._typing.for_others import Table
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -92,266 +95,266 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Pages = TypeVar("_Pages", covariant=True)
 _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
-class AddTenantToBatchAddDataObject:
+class AddTenantToBatchAddDataObject(Method):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
 
-class AddTenantToBatchAddReference:
+class AddTenantToBatchAddReference(Method):
     @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: str | type[queries.NeedsNoTenant], *args: Any,
-        **kwargs: Any,
+        self, from_object_uuid: Any, from_object_class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToBatchDeleteObjects:
+class AddTenantToBatchDeleteObjects(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToBatchImportObjects:
+class AddTenantToBatchImportObjects(Method):
     @overload
-    def __call__(self, objects: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, objects: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
 
-class AddTenantToCreate:
+class AddTenantToCreate(Method):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToDelete:
+class AddTenantToDelete(Method):
     @overload
     def __call__(
-        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToExists:
+class AddTenantToExists(Method):
     @overload
     def __call__(
-        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToExport:
+class AddTenantToExport(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
 
-class AddTenantToGet:
+class AddTenantToGet(Method):
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToGetById:
+class AddTenantToGetById(Method):
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToIterate:
+class AddTenantToIterate(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
 
-class AddTenantToReplace:
+class AddTenantToReplace(Method):
     @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: Model, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToUpdate:
+class AddTenantToUpdate(Method):
     @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: Model, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToReferenceAdd:
+class AddTenantToReferenceAdd(Method):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToReferenceDelete:
+class AddTenantToReferenceDelete(Method):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
-class AddTenantToReferenceUpdate:
+class AddTenantToReferenceUpdate(Method):
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     ...
@@ -359,7 +362,7 @@ class CheckedBackup(Backup, Generic[_KnownName]):
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ...
 
-class batch_add_data_object(Generic[_Result]):
+class batch_add_data_object(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -374,12 +377,18 @@ class batch_add_data_object(Generic[_Result]):
         then listed in `failed_objects` until you add it again."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | Model, class_name: ClassName, uuid: UUID | None = None,
+        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
     ) -> _Result:
         """Add an object to the batch and return its uuid."""
+    @overload
+    def __call__(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> _Result:
+        """Add an object to the batch and return its uuid."""
 
-class batch_add_reference(Generic[_Result]):
+class batch_add_reference(Method, Generic[_Result]):
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
@@ -390,7 +399,7 @@ class batch_add_reference(Generic[_Result]):
         If an earlier request or callback failed, this call raises that error and does not add the reference. The
         reference is then listed in `failed_references` until you add it again."""
 
-class batch_import_objects:
+class batch_import_objects(Method):
     def __call__(
         self, objects: Objects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
@@ -431,7 +440,7 @@ class batch_import_objects:
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
 
-class async_batch_import_objects:
+class async_batch_import_objects(Method):
     async def __call__(
         self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
@@ -472,7 +481,7 @@ class async_batch_import_objects:
         permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
         more request makes the server decide whether the object exists."""
 
-class batch_update_objects:
+class batch_update_objects(Method):
     @overload
     def __call__(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -521,7 +530,7 @@ class batch_update_objects:
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class async_batch_update_objects:
+class async_batch_update_objects(Method):
     @overload
     async def __call__(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -570,7 +579,7 @@ class async_batch_update_objects:
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class batch_delete_objects(Generic[_Result]):
+class batch_delete_objects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
@@ -599,15 +608,15 @@ class batch_delete_objects(Generic[_Result]):
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[str] | AddTenantToBatchAddDataObject
+    add_data_object: batch_add_data_object[str] | Also[AddTenantToBatchAddDataObject]
     """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[None] | AddTenantToBatchAddReference
+    add_reference: batch_add_reference[None] | Also[AddTenantToBatchAddReference]
     """Add a cross-reference to the batch."""
-    import_objects: batch_import_objects | AddTenantToBatchImportObjects
+    import_objects: batch_import_objects | Also[AddTenantToBatchImportObjects]
     """Import any number of objects with the settings of this batch."""
     update_objects: batch_update_objects
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: batch_delete_objects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects
+    delete_objects: batch_delete_objects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects]
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
@@ -621,15 +630,17 @@ class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Del
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[tables.Awaited[str]] | AddTenantToBatchAddDataObject
+    add_data_object: batch_add_data_object[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject]
     """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[tables.Awaited[None]] | AddTenantToBatchAddReference
+    add_reference: batch_add_reference[tables.Awaited[None]] | Also[AddTenantToBatchAddReference]
     """Add a cross-reference to the batch."""
-    import_objects: async_batch_import_objects | AddTenantToBatchImportObjects
+    import_objects: async_batch_import_objects | Also[AddTenantToBatchImportObjects]
     """Import any number of objects with the settings of this batch."""
     update_objects: async_batch_update_objects
     """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects
+    delete_objects: (
+        batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]] | Also[AddTenantToBatchDeleteObjects]
+    )
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
@@ -648,7 +659,7 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
 class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ...
 
-class reference_add(Generic[_Result]):
+class reference_add(Method, Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
@@ -656,7 +667,7 @@ class reference_add(Generic[_Result]):
     ) -> _Result:
         """Add a reference."""
 
-class reference_delete(Generic[_Result]):
+class reference_delete(Method, Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
@@ -664,7 +675,7 @@ class reference_delete(Generic[_Result]):
     ) -> _Result:
         """Delete all references from the property to one target object. It is not an error if there are none."""
 
-class reference_update(Generic[_Result]):
+class reference_update(Method, Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
@@ -674,11 +685,11 @@ class reference_update(Generic[_Result]):
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[None] | AddTenantToReferenceAdd
+    add: reference_add[None] | Also[AddTenantToReferenceAdd]
     """Add a reference."""
-    delete: reference_delete[None] | AddTenantToReferenceDelete
+    delete: reference_delete[None] | Also[AddTenantToReferenceDelete]
     """Delete all references from the property to one target object."""
-    update: reference_update[None] | AddTenantToReferenceUpdate
+    update: reference_update[None] | Also[AddTenantToReferenceUpdate]
     """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
@@ -690,11 +701,11 @@ class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     """Replace all references of the property."""
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[tables.Awaited[None]] | AddTenantToReferenceAdd
+    add: reference_add[tables.Awaited[None]] | Also[AddTenantToReferenceAdd]
     """Add a reference."""
-    delete: reference_delete[tables.Awaited[None]] | AddTenantToReferenceDelete
+    delete: reference_delete[tables.Awaited[None]] | Also[AddTenantToReferenceDelete]
     """Delete all references from the property to one target object."""
-    update: reference_update[tables.Awaited[None]] | AddTenantToReferenceUpdate
+    update: reference_update[tables.Awaited[None]] | Also[AddTenantToReferenceUpdate]
     """Replace all references of the property."""
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
@@ -705,7 +716,7 @@ class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Refere
     update: reference_update[tables.Awaited[None]]
     """Replace all references of the property."""
 
-class data_object_create(Generic[_Result]):
+class data_object_create(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -716,13 +727,19 @@ class data_object_create(Generic[_Result]):
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Create an object and return its uuid."""
+    @overload
+    def __call__(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> _Result:
+        """Create an object and return its uuid."""
 
-class data_object_update(Generic[_Result]):
+class data_object_update(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -735,13 +752,19 @@ class data_object_update(Generic[_Result]):
         references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Change some properties of an object."""
+    @overload
+    def __call__(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> _Result:
+        """Change some properties of an object."""
 
-class data_object_replace(Generic[_Result]):
+class data_object_replace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -755,13 +778,19 @@ class data_object_replace(Generic[_Result]):
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
     def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName,
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Replace an object."""
+    @overload
+    def __call__(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+    ) -> _Result:
+        """Replace an object."""
 
-class data_object_get_by_id:
+class data_object_get_by_id(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -785,7 +814,7 @@ class data_object_get_by_id:
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
-class async_data_object_get_by_id:
+class async_data_object_get_by_id(Method):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -803,7 +832,7 @@ class async_data_object_get_by_id:
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
-class data_object_get:
+class data_object_get(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -835,7 +864,7 @@ class data_object_get:
     ) -> NoResult:
         """Return the object with this uuid."""
 
-class async_data_object_get:
+class async_data_object_get(Method):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -867,7 +896,7 @@ class async_data_object_get:
     ) -> NoResult:
         """Return the object with this uuid."""
 
-class data_object_iterate:
+class data_object_iterate(Method):
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -929,7 +958,7 @@ class data_object_iterate:
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
-class async_data_object_iterate:
+class async_data_object_iterate(Method):
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -984,7 +1013,7 @@ class async_data_object_iterate:
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
-class data_object_export:
+class data_object_export(Method):
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1057,7 +1086,7 @@ class data_object_export:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class async_data_object_export:
+class async_data_object_export(Method):
     @overload
     def __call__(
         self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
@@ -1122,7 +1151,7 @@ class async_data_object_export:
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
-class data_object_delete(Generic[_Result]):
+class data_object_delete(Method, Generic[_Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
@@ -1145,7 +1174,7 @@ class data_object_delete(Generic[_Result]):
     ) -> _Result:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
 
-class data_object_exists(Generic[_Result]):
+class data_object_exists(Method, Generic[_Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
@@ -1166,29 +1195,31 @@ class data_object_exists(Generic[_Result]):
         """Return True if the object exists on the server."""
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[str] | AddTenantToCreate
+    create: data_object_create[str] | Also[AddTenantToCreate]
     """Create an object and return its uuid."""
-    update: data_object_update[None] | AddTenantToUpdate
+    update: data_object_update[None] | Also[AddTenantToUpdate]
     """Change some properties of an object."""
-    replace: data_object_replace[None] | AddTenantToReplace
+    replace: data_object_replace[None] | Also[AddTenantToReplace]
     """Replace an object."""
-    get_by_id: data_object_get_by_id | AddTenantToGetById | _Objects
+    get_by_id: data_object_get_by_id | Also[AddTenantToGetById] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: data_object_get | AddTenantToGet | _Objects
+    get: data_object_get | Also[AddTenantToGet] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: data_object_iterate | AddTenantToIterate | _Iterations
+    iterate: data_object_iterate | Also[AddTenantToIterate] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: data_object_export | AddTenantToExport | _Exports
+    export: data_object_export | Also[AddTenantToExport] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[None] | AddTenantToDelete
+    delete: data_object_delete[None] | Also[AddTenantToDelete]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[bool] | AddTenantToExists
+    exists: data_object_exists[bool] | Also[AddTenantToExists]
     """Return True if the object exists on the server."""
 
-class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
+class ReadyDataObject(
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
+):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
     create: data_object_create[str]
     """Create an object and return its uuid."""
@@ -1196,13 +1227,13 @@ class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Wr
     """Change some properties of an object."""
     replace: data_object_replace[None]
     """Replace an object."""
-    get_by_id: data_object_get_by_id | _Objects
+    get_by_id: data_object_get_by_id | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: data_object_get | _Objects
+    get: data_object_get | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: data_object_iterate | _Iterations
+    iterate: data_object_iterate | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: data_object_export | _Exports
+    export: data_object_export | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     delete: data_object_delete[None]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
@@ -1210,30 +1241,30 @@ class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Wr
     """Return True if the object exists on the server."""
 
 class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[tables.Awaited[str]] | AddTenantToCreate
+    create: data_object_create[tables.Awaited[str]] | Also[AddTenantToCreate]
     """Create an object and return its uuid."""
-    update: data_object_update[tables.Awaited[None]] | AddTenantToUpdate
+    update: data_object_update[tables.Awaited[None]] | Also[AddTenantToUpdate]
     """Change some properties of an object."""
-    replace: data_object_replace[tables.Awaited[None]] | AddTenantToReplace
+    replace: data_object_replace[tables.Awaited[None]] | Also[AddTenantToReplace]
     """Replace an object."""
-    get_by_id: async_data_object_get_by_id | AddTenantToGetById | _Objects
+    get_by_id: async_data_object_get_by_id | Also[AddTenantToGetById] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: async_data_object_get | AddTenantToGet | _Objects
+    get: async_data_object_get | Also[AddTenantToGet] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: async_data_object_iterate | AddTenantToIterate | _Iterations
+    iterate: async_data_object_iterate | Also[AddTenantToIterate] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: async_data_object_export | AddTenantToExport | _Exports
+    export: async_data_object_export | Also[AddTenantToExport] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[tables.Awaited[None]] | AddTenantToDelete
+    delete: data_object_delete[tables.Awaited[None]] | Also[AddTenantToDelete]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[tables.Awaited[bool]] | AddTenantToExists
+    exists: data_object_exists[tables.Awaited[bool]] | Also[AddTenantToExists]
     """Return True if the object exists on the server."""
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
     create: data_object_create[tables.Awaited[str]]
@@ -1242,20 +1273,20 @@ class AsyncReadyDataObject(
     """Change some properties of an object."""
     replace: data_object_replace[tables.Awaited[None]]
     """Replace an object."""
-    get_by_id: async_data_object_get_by_id | _Objects
+    get_by_id: async_data_object_get_by_id | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: async_data_object_get | _Objects
+    get: async_data_object_get | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: async_data_object_iterate | _Iterations
+    iterate: async_data_object_iterate | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: async_data_object_export | _Exports
+    export: async_data_object_export | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     delete: data_object_delete[tables.Awaited[None]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: data_object_exists[tables.Awaited[bool]]
     """Return True if the object exists on the server."""
 
-class query_get(Generic[_State]):
+class query_get(Method, Generic[_State]):
     @overload
     def __call__(
         self,
@@ -1312,7 +1343,7 @@ class query_get(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class async_query_get(Generic[_State]):
+class async_query_get(Method, Generic[_State]):
     @overload
     def __call__(
         self,
@@ -1364,7 +1395,7 @@ class async_query_get(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class query_aggregate(Generic[_State]):
+class query_aggregate(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -1382,7 +1413,7 @@ class query_aggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class async_query_aggregate(Generic[_State]):
+class async_query_aggregate(Method, Generic[_State]):
     @overload
     def __call__(self, class_name: str) -> NoResult:
         """Create a query for metrics of a class: counts, means, most frequent values."""
@@ -1401,15 +1432,15 @@ class async_query_aggregate(Generic[_State]):
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: query_get[_State] | _Gets
+    get: query_get[_State] | Table[_Gets]
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: query_aggregate[_State] | _Aggregates
+    aggregate: query_aggregate[_State] | Table[_Aggregates]
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: async_query_get[_State] | _Gets
+    get: async_query_get[_State] | Table[_Gets]
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: async_query_aggregate[_State] | _Aggregates
+    aggregate: async_query_aggregate[_State] | Table[_Aggregates]
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):

@@ -46,12 +46,15 @@ from weaviate.classes._typing import dicts
 from weaviate.classes._typing import queries
 from weaviate.classes._typing import selections
 from weaviate.classes._typing import tables
+from weaviate.classes._typing.checks import Method
+from weaviate.classes._typing.for_pyright import Also
 from weaviate.classes._typing.for_pyright import BuiltDict
 from weaviate.classes._typing.for_pyright import BuiltNames
 from weaviate.classes._typing.for_pyright import COMPUTED
 from weaviate.classes._typing.for_pyright import Computed
 from weaviate.classes._typing.for_pyright import ComputedDict
 from weaviate.classes._typing.for_pyright import NoResult
+from weaviate.classes._typing.for_pyright import Table
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -107,364 +110,365 @@ _Exports = TypeVar("_Exports", covariant=True)
 _Gets = TypeVar("_Gets", covariant=True)
 _Iterations = TypeVar("_Iterations", covariant=True)
 _Objects = TypeVar("_Objects", covariant=True)
+_Pages = TypeVar("_Pages", covariant=True)
 _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 
-class AddTenantToBatchAddDataObject(Generic[_Untenanted]):
+class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToBatchAddReference(Generic[_Untenanted]):
+class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
-        **kwargs: Any,
+        **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **kwargs: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToBatchDeleteObjects(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _: Computed = COMPUTED,
+        __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
+
+class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToBatchImportObjects(Generic[_Untenanted]):
+class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
     @overload
     def __call__(
-        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
+        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, objects: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToCreate(Generic[_Untenanted]):
+class AddTenantToCreate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToDelete(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
+
+class AddTenantToDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToExists(Generic[_Untenanted]):
+class AddTenantToExists(Method, Generic[_Untenanted]):
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToExport(Generic[_Untenanted]):
+class AddTenantToExport(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToGet(Generic[_Untenanted]):
+class AddTenantToGet(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
 
-class AddTenantToGetById(Generic[_Untenanted]):
+class AddTenantToGetById(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToIterate(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(
+        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
+
+class AddTenantToIterate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """For a computed value."""
 
-class AddTenantToReplace(Generic[_Untenanted]):
+class AddTenantToReplace(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: Model, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
+        """Check the tenant."""
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToUpdate(Generic[_Untenanted]):
-    @overload
-    def __call__(self, data_object: Model, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **kwargs: Any,
-    ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **kwargs: Any,
+        ___: Computed = COMPUTED, **rest: Any,
     ) -> Never:
-        """For a computed argument."""
+        """For a computed value."""
+
+class AddTenantToUpdate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, data_object: Model, **rest: Any) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never:
+        """Check the tenant."""
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **kwargs: Any,
+        *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToReferenceAdd(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(
+        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
+        ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
+
+class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToReferenceDelete(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
+
+class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
-
-class AddTenantToReferenceUpdate(Generic[_Untenanted]):
+        """Check the tenant."""
     @overload
-    def __call__(self, from_uuid: Model, *args: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
+
+class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **kwargs: Any,
+        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
     @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **kwargs: Any,
-    ) -> Never:
-        """For a computed argument."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **kwargs: Any) -> Never:
-        """A multi-tenant class needs a tenant."""
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
+        """Check the tenant."""
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **kwargs: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
     ) -> Never:
-        """A multi-tenant class needs a tenant."""
+        """Check the tenant."""
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
+        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+    ) -> Never:
+        """For a computed value."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     @overload
@@ -664,7 +668,7 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
 
-class BatchAddDataObject(Generic[_Result]):
+class BatchAddDataObject(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -689,16 +693,16 @@ class BatchAddDataObject(Generic[_Result]):
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
+class BatchAddReference(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
@@ -716,14 +720,14 @@ class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
         to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
@@ -731,9 +735,9 @@ class BatchAddReference(Generic[_KnownName, _Reference, _Result]):
         to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class BatchImportObjects(Generic[_KnownName]):
+class BatchImportObjects(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
@@ -795,9 +799,9 @@ class BatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class AsyncBatchImportObjects(Generic[_KnownName]):
+class AsyncBatchImportObjects(Method, Generic[_KnownName]):
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
@@ -859,9 +863,9 @@ class AsyncBatchImportObjects(Generic[_KnownName]):
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class BatchUpdateObjects(Generic[_KnownName]):
+class BatchUpdateObjects(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -910,7 +914,7 @@ class BatchUpdateObjects(Generic[_KnownName]):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class AsyncBatchUpdateObjects(Generic[_KnownName]):
+class AsyncBatchUpdateObjects(Method, Generic[_KnownName]):
     @overload
     async def __call__(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -959,7 +963,7 @@ class AsyncBatchUpdateObjects(Generic[_KnownName]):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class BatchDeleteObjects(Generic[_Result]):
+class BatchDeleteObjects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
@@ -992,7 +996,7 @@ class BatchDeleteObjects(Generic[_Result]):
         tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
 class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -1048,28 +1052,29 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """For a computed argument."""
-    add_data_object: BatchAddDataObject[str] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+        """For a computed value."""
+    add_data_object: BatchAddDataObject[str] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
     """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference, None] | AddTenantToBatchAddReference[_Untenanted]
+    add_reference: BatchAddReference[_KnownName, _Reference, None] | Also[AddTenantToBatchAddReference[_Untenanted]]
     """Add a cross-reference to the batch."""
-    import_objects: BatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    import_objects: BatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
     """Import any number of objects with the settings of this batch."""
-    update_objects: BatchUpdateObjects[_KnownName] | _Updates
+    update_objects: BatchUpdateObjects[_KnownName] | Also[_Updates]
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: (
-        BatchDeleteObjects[responses.BatchDeleteResponse] | AddTenantToBatchDeleteObjects[_Untenanted] | _Deletes
+        BatchDeleteObjects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects[_Untenanted]]
+        | Also[_Deletes]
     )
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | _Writes
+    add_data_object: BatchAddDataObject[str] | Also[_Writes]
     """Add an object to the batch and return its uuid."""
     add_reference: BatchAddReference[_KnownName, _Reference, None]
     """Add a cross-reference to the batch."""
     import_objects: BatchImportObjects[_KnownName]
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | _Deletes
+    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | Also[_Deletes]
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
@@ -1126,31 +1131,34 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Self:
-        """For a computed argument."""
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | AddTenantToBatchAddDataObject[_Untenanted] | _Writes
+        """For a computed value."""
+    add_data_object: (
+        BatchAddDataObject[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
+    )
     """Add an object to the batch and return its uuid."""
     add_reference: (
-        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToBatchAddReference[_Untenanted]
+        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
+        | Also[AddTenantToBatchAddReference[_Untenanted]]
     )
     """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects[_KnownName] | AddTenantToBatchImportObjects[_Untenanted]
+    import_objects: AsyncBatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
     """Import any number of objects with the settings of this batch."""
-    update_objects: AsyncBatchUpdateObjects[_KnownName] | _Updates
+    update_objects: AsyncBatchUpdateObjects[_KnownName] | Also[_Updates]
     """Change some properties of any number of objects, and keep their other properties and references."""
     delete_objects: (
-        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | AddTenantToBatchDeleteObjects[_Untenanted]
-        | _Deletes
+        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
+        | Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
     )
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | _Writes
+    add_data_object: BatchAddDataObject[tables.Awaited[str]] | Also[_Writes]
     """Add an object to the batch and return its uuid."""
     add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
     """Add a cross-reference to the batch."""
     import_objects: AsyncBatchImportObjects[_KnownName]
     """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | _Deletes
+    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | Also[_Deletes]
     """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
@@ -1185,7 +1193,7 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
         ___: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
-class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
+class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
@@ -1201,7 +1209,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1209,7 +1217,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1217,7 +1225,7 @@ class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1225,9 +1233,9 @@ class ReferenceAdd(Generic[_KnownName, _Reference, _Result]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
+class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
@@ -1243,7 +1251,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1251,7 +1259,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1259,7 +1267,7 @@ class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
@@ -1267,9 +1275,9 @@ class ReferenceDelete(Generic[_KnownName, _Reference, _Result]):
         consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
+class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: _Reference | ReferenceExpression[Any, Any],
@@ -1285,7 +1293,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1294,7 +1302,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1302,7 +1310,7 @@ class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
         to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1310,14 +1318,14 @@ class ReferenceUpdate(Generic[_KnownName, _Reference, _Result]):
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, None] | AddTenantToReferenceAdd[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, None] | Also[AddTenantToReferenceAdd[_Untenanted]]
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference, None] | AddTenantToReferenceDelete[_Untenanted]
+    delete: ReferenceDelete[_KnownName, _Reference, None] | Also[AddTenantToReferenceDelete[_Untenanted]]
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference, None] | AddTenantToReferenceUpdate[_Untenanted]
+    update: ReferenceUpdate[_KnownName, _Reference, None] | Also[AddTenantToReferenceUpdate[_Untenanted]]
     """Replace all references of the property."""
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
@@ -1329,11 +1337,15 @@ class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     """Replace all references of the property."""
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceAdd[_Untenanted]
+    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceAdd[_Untenanted]]
     """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceDelete[_Untenanted]
+    delete: (
+        ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceDelete[_Untenanted]]
+    )
     """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | AddTenantToReferenceUpdate[_Untenanted]
+    update: (
+        ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceUpdate[_Untenanted]]
+    )
     """Replace all references of the property."""
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
@@ -1344,7 +1356,7 @@ class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Refere
     update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
     """Replace all references of the property."""
 
-class DataObjectCreate(Generic[_Result]):
+class DataObjectCreate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1367,23 +1379,23 @@ class DataObjectCreate(Generic[_Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectUpdate(Generic[_Result]):
+class DataObjectUpdate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1407,23 +1419,23 @@ class DataObjectUpdate(Generic[_Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectReplace(Generic[_Result]):
+class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -1448,23 +1460,23 @@ class DataObjectReplace(Generic[_Result]):
         consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
         __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectGetById(Generic[_KnownName]):
+class DataObjectGetById(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1493,16 +1505,16 @@ class DataObjectGetById(Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class AsyncDataObjectGetById(Generic[_KnownName]):
+class AsyncDataObjectGetById(Method, Generic[_KnownName]):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1525,16 +1537,16 @@ class AsyncDataObjectGetById(Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectGet(Generic[_KnownName]):
+class DataObjectGet(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1572,7 +1584,7 @@ class DataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1580,7 +1592,7 @@ class DataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -1588,9 +1600,9 @@ class DataObjectGet(Generic[_KnownName]):
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class AsyncDataObjectGet(Generic[_KnownName]):
+class AsyncDataObjectGet(Method, Generic[_KnownName]):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1628,7 +1640,7 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> A | None:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
@@ -1636,7 +1648,7 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> list[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
@@ -1644,9 +1656,9 @@ class AsyncDataObjectGet(Generic[_KnownName]):
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectIterate(Generic[_KnownName]):
+class DataObjectIterate(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self,
@@ -1716,7 +1728,7 @@ class DataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> Iterator[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1724,9 +1736,9 @@ class DataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class AsyncDataObjectIterate(Generic[_KnownName]):
+class AsyncDataObjectIterate(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self,
@@ -1789,7 +1801,7 @@ class AsyncDataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> AsyncIterator[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1797,9 +1809,9 @@ class AsyncDataObjectIterate(Generic[_KnownName]):
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectExport(Generic[_KnownName]):
+class DataObjectExport(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self,
@@ -1881,7 +1893,7 @@ class DataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> Export[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1890,9 +1902,9 @@ class DataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class AsyncDataObjectExport(Generic[_KnownName]):
+class AsyncDataObjectExport(Method, Generic[_KnownName]):
     @overload
     def __call__(
         self,
@@ -1966,7 +1978,7 @@ class AsyncDataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> AsyncExport[A]:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1975,9 +1987,9 @@ class AsyncDataObjectExport(Generic[_KnownName]):
         progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
     ) -> NoResult:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectDelete(Generic[_KnownName, _Result]):
+class DataObjectDelete(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
@@ -1992,15 +2004,15 @@ class DataObjectDelete(Generic[_KnownName, _Result]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
-class DataObjectExists(Generic[_KnownName, _Result]):
+class DataObjectExists(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
@@ -2012,35 +2024,35 @@ class DataObjectExists(Generic[_KnownName, _Result]):
         self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
     ) -> _Result:
-        """For a computed argument."""
+        """For a computed value."""
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | AddTenantToCreate[_Untenanted] | _Writes
+    create: DataObjectCreate[str] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | AddTenantToUpdate[_Untenanted] | _Writes
+    update: DataObjectUpdate[None] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
     """Change some properties of an object."""
-    replace: DataObjectReplace[None] | AddTenantToReplace[_Untenanted] | _Writes
+    replace: DataObjectReplace[None] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
     """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
+    get_by_id: DataObjectGetById[_KnownName] | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
+    get: DataObjectGet[_KnownName] | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
+    iterate: DataObjectIterate[_KnownName] | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
+    export: DataObjectExport[_KnownName] | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, None] | AddTenantToDelete[_Untenanted]
+    delete: DataObjectDelete[_KnownName, None] | Also[AddTenantToDelete[_Untenanted]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, bool] | AddTenantToExists[_Untenanted]
+    exists: DataObjectExists[_KnownName, bool] | Also[AddTenantToExists[_Untenanted]]
     """Return True if the object exists on the server."""
     @overload
     def validate(
@@ -2054,21 +2066,23 @@ class CheckedDataObject(
         ___: Computed = COMPUTED,
     ) -> responses.Validation: ...
 
-class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]):
+class ReadyDataObject(
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
+):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | _Writes
+    create: DataObjectCreate[str] | Also[_Writes]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | _Writes
+    update: DataObjectUpdate[None] | Also[_Writes]
     """Change some properties of an object."""
-    replace: DataObjectReplace[None] | _Writes
+    replace: DataObjectReplace[None] | Also[_Writes]
     """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | _Objects
+    get_by_id: DataObjectGetById[_KnownName] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | _Objects
+    get: DataObjectGet[_KnownName] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | _Iterations
+    iterate: DataObjectIterate[_KnownName] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | _Exports
+    export: DataObjectExport[_KnownName] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     delete: DataObjectDelete[_KnownName, None]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
@@ -2076,26 +2090,26 @@ class ReadyDataObject(CheckedDataObject[_KnownName, _Untenanted, _Reference, _Wr
     """Return True if the object exists on the server."""
 
 class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports],
+    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | AddTenantToCreate[_Untenanted] | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | AddTenantToUpdate[_Untenanted] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
     """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | AddTenantToReplace[_Untenanted] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
     """Replace an object."""
-    get_by_id: AsyncDataObjectGetById[_KnownName] | AddTenantToGetById[_Untenanted] | _Objects
+    get_by_id: AsyncDataObjectGetById[_KnownName] | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | AddTenantToGet[_Untenanted] | _Objects
+    get: AsyncDataObjectGet[_KnownName] | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate[_KnownName] | AddTenantToIterate[_Untenanted] | _Iterations
+    iterate: AsyncDataObjectIterate[_KnownName] | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport[_KnownName] | AddTenantToExport[_Untenanted] | _Exports
+    export: AsyncDataObjectExport[_KnownName] | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | AddTenantToDelete[_Untenanted]
+    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | Also[AddTenantToDelete[_Untenanted]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | AddTenantToExists[_Untenanted]
+    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | Also[AddTenantToExists[_Untenanted]]
     """Return True if the object exists on the server."""
     @overload
     async def validate(
@@ -2110,29 +2124,29 @@ class AsyncCheckedDataObject(
     ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Iterations, _Exports]
+    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | _Writes
+    create: DataObjectCreate[tables.Awaited[str]] | Also[_Writes]
     """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | _Writes
+    update: DataObjectUpdate[tables.Awaited[None]] | Also[_Writes]
     """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | _Writes
+    replace: DataObjectReplace[tables.Awaited[None]] | Also[_Writes]
     """Replace an object."""
-    get_by_id: AsyncDataObjectGetById[_KnownName] | _Objects
+    get_by_id: AsyncDataObjectGetById[_KnownName] | Table[_Objects]
     """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | _Objects
+    get: AsyncDataObjectGet[_KnownName] | Table[_Pages]
     """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate[_KnownName] | _Iterations
+    iterate: AsyncDataObjectIterate[_KnownName] | Table[_Iterations]
     """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport[_KnownName] | _Exports
+    export: AsyncDataObjectExport[_KnownName] | Table[_Exports]
     """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
     """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
     """Return True if the object exists on the server."""
 
-class QueryGet(Generic[_State]):
+class QueryGet(Method, Generic[_State]):
     @overload
     def __call__(
         self,
@@ -2190,7 +2204,7 @@ class QueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class AsyncQueryGet(Generic[_State]):
+class AsyncQueryGet(Method, Generic[_State]):
     @overload
     def __call__(
         self,
@@ -2243,7 +2257,7 @@ class AsyncQueryGet(Generic[_State]):
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
         """Create a query that returns the objects of a class, with the selected `properties`."""
 
-class QueryAggregate(Generic[_State]):
+class QueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
@@ -2261,7 +2275,7 @@ class QueryAggregate(Generic[_State]):
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
-class AsyncQueryAggregate(Generic[_State]):
+class AsyncQueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
@@ -2280,15 +2294,15 @@ class AsyncQueryAggregate(Generic[_State]):
         """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | _Gets | _Selections
+    get: QueryGet[_State] | Table[_Gets | _Selections]
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: QueryAggregate[_State] | _Aggregates
+    aggregate: QueryAggregate[_State] | Table[_Aggregates]
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | _Gets | _Selections
+    get: AsyncQueryGet[_State] | Table[_Gets | _Selections]
     """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: AsyncQueryAggregate[_State] | _Aggregates
+    aggregate: AsyncQueryAggregate[_State] | Table[_Aggregates]
     """Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):
