@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 from graphql import GraphQLError
 
 from weaviate._query.graphql_stages import GraphQLOffError
-from weaviate._query.query_nodes import in_selected_order
 from weaviate._query.staged_query import INVALID_QUERY, PaidCallTracker
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import MESSAGE_PATH, MessagesUnavailableError, RefusedCall, call, is_from_message_api
@@ -23,20 +22,21 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
 )
 from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
-from weaviate.search.fields import selected_fields
+from weaviate.search.fields import FRAGMENT, selected_fields
 from weaviate.search.introspection import answer_introspection, is_introspection
 from weaviate.search.prepared_queries import PreparedQuery, prepared
 from weaviate.search.translation import Translation, answer_document
-from weaviate.types import is_object
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.connect.flow import Flow
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.gql.execute import QueryLike
+    from weaviate.search.fields import SelectedField
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
@@ -80,7 +80,7 @@ class _ApiChoice:
             if answer is not None:
                 if self._apis.is_local_mode and not self._apis.prefers_messages and answer.get("data"):
                     # Servers sort the keys. Programs for local mode rely on the order that its GraphQL API gives them.
-                    answer["data"] = in_selected_order(answer["data"], self._query.roots())
+                    answer["data"] = _ordered(answer["data"], _key_order(self._query.roots(), {}))
                 if "errors" not in answer or self._paid_calls.has_paid or translation.is_best_by_messages:
                     return answer
                 return (yield from _unless_it_fails(self._by_graphql(), answer))
@@ -201,6 +201,22 @@ def _unless_it_fails(first_choice: StageFlow[JsonObject], answer: JsonObject) ->
         return (yield from first_choice)
     except (GraphQLOffError, MessagesUnavailableError, WeaviateBaseError):
         return answer
+
+
+def _key_order(fields: Iterable[SelectedField], order: JsonObject) -> JsonObject:
+    """Add the response keys of fields and of their fragments to `order`, each with the keys below it, and return it."""
+    for each in fields:
+        _key_order(each.fields, order if each.name.startswith(FRAGMENT) else order.setdefault(each.key, {}))
+    return order
+
+
+def _ordered(value: Any, order: JsonObject) -> Any:
+    """Return a copy of the data of an answer, with the keys of each object in the given order."""
+    if is_list(value):
+        return [_ordered(item, order) for item in value]
+    if not is_object(value):
+        return value
+    return {key: _ordered(value[key], below) if below else value[key] for key, below in order.items() if key in value}
 
 
 def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyPath]:

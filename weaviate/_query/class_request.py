@@ -1,26 +1,24 @@
-"""`ClassRequest`, the query for one class that workarounds read and change, and the base class `Workaround`."""
+"""`ClassRequest`, the field of a query that names a class, and the functions that read it from a document."""
 
 from __future__ import annotations
 
-from abc import ABC, abstractmethod
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+
+from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate._core.definitions import section
-from weaviate._query.conditions import listed, needs_value
-from weaviate._query.query_nodes import calls_models, count_keys, with_arguments, with_selections
-from weaviate.gql.document import field_node, fields_of, key_of, selections
+from weaviate._query.conditions import by_uuids, listed, narrowed, needs_value
+from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.gql.document import selections
+from weaviate.search.fields import SelectedField, Selection, document_of, new_field, selected_fields, written_fields
 from weaviate.search.thresholds import needs_embedding
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Iterable, Sequence
+    from collections.abc import Container, Iterable, Mapping, Sequence
 
-    from graphql import FieldNode
+    from graphql import DocumentNode, SelectionNode
 
-    from weaviate._core.server_faults import Fault
-    from weaviate._query.look_ups import LookUps
-    from weaviate._query.staged_query import StagedQuery
-    from weaviate.connect.flow import FlowStep
     from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
@@ -32,24 +30,22 @@ Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
 ALL_KINDS: frozenset[Kind] = frozenset({"Aggregate", "Get", "Read", "Write"})
 
 Rows: TypeAlias = "list[JsonObject]"
-WorkaroundFlow: TypeAlias = "Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows]"
 
 HIDDEN = "_workaround_"
 """The alias prefix of fields that a workaround selects for itself. They are removed from the user's answer."""
 
+ADDITIONAL = new_field("_additional")
+OWN_UUID = new_field("id", key="_uuid")
+"""The field of `_additional` by which the client joins the rows of two requests."""
 
-@dataclass(frozen=True, slots=True)
-class ClassRequest:
-    """An immutable query or filter for one class.
 
-    `given` is the class field as the user wrote it. `arguments` are the current arguments, which workarounds may have
-    changed. `hidden` are the fields that workarounds have added to the selection.
-    """
+@dataclass(slots=True)
+class ClassRequest(SelectedField):
+    """The query or filter for one class: a field below `Get` or `Aggregate`, with what workarounds know about it."""
 
-    kind: Kind
-    given: FieldNode
-    arguments: JsonObject
-    hidden: tuple[FieldNode, ...] = ()
+    kind: Kind = "Get"
+    hidden: tuple[SelectedField, ...] = ()
+    """The fields that workarounds have added to the selection."""
     reasons: tuple[str, ...] = ()
     """The names of the workarounds that have changed the request."""
     among: Sequence[str] | None = None
@@ -66,7 +62,7 @@ class ClassRequest:
     @property
     def class_name(self) -> str:
         """The name of the class, or its alias."""
-        return self.given.name.value
+        return self.name
 
     @property
     def where(self) -> Any:
@@ -102,6 +98,11 @@ class ClassRequest:
         return needs_vector or bool(hybrid.get("searches")) or needs_embedding(self.arguments)
 
     @property
+    def calls_models(self) -> bool:
+        """True if the request selects a field for which a module calls a model, such as `generate`."""
+        return any(parent.name == ADDITIONAL.name for parent, _ in self.nested(PAID_FIELDS))
+
+    @property
     def is_page(self) -> bool:
         """True if the request only filters, sorts and paginates. False if it searches or groups, for example."""
         return self.arguments.keys() <= {"consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
@@ -109,12 +110,12 @@ class ClassRequest:
     @property
     def is_repeatable(self) -> bool:
         """True if the request is a plain page (`is_page`) and calls no paid model, so it is safe to send again."""
-        return self.is_page and not calls_models(self.given)
+        return self.is_page and not self.calls_models
 
     @property
     def count_keys(self) -> list[tuple[str, str]]:
         """The response keys of each `meta { count }` in an aggregate, as pairs (key of `meta`, key of `count`)."""
-        return count_keys(self.given)
+        return [(meta.key, count.key) for meta, count in self.nested({"count"}) if meta.name == "meta"]
 
     def may_lack(self, name: str) -> bool:
         """Return True if the request may match objects that have no value for a property."""
@@ -122,65 +123,109 @@ class ClassRequest:
 
     def key_of(self, name: str) -> str | None:
         """Return the key of a property in the result rows (its alias or name), or None if it is not selected."""
-        return next((key_of(each) for each in (*fields_of(self.given), *self.hidden) if each.name.value == name), None)
+        return next((each.key for each in (*self.fields, *self.hidden) if each.name == name), None)
+
+    def nested(self, names: Container[str]) -> list[tuple[SelectedField, SelectedField]]:
+        """Return (parent, field) for each field two levels below that has one of the names, as in `meta { count }`."""
+        return [(parent, each) for parent in self.fields for each in parent.fields if each.name in names]
 
     def changed(self, **arguments: Any) -> ClassRequest:
-        """Return a copy of the request with the given arguments set. The value None removes an argument.
-
-        If nothing changes, return the request itself.
-        """
+        """Return a copy with the given arguments set, or the request itself if nothing changes. None removes one."""
         if all(value is self.arguments.get(name) for name, value in arguments.items()):
             return self
         kept = {name: value for name, value in (self.arguments | arguments).items() if value is not None}
         return replace(self, arguments=kept)
 
+    def merged(self) -> ClassRequest:
+        """Return a copy whose fields are merged and sorted. Raises `QueryValueError` if different ones share a key."""
+        (field,) = selected_fields(document_of([replace(self, arguments={}, hidden=())]), {}, None).fields
+        return replace(self, selection=field.selection)
+
+    def keeping(self, *names: str) -> ClassRequest:
+        """Return a copy that has only the named arguments."""
+        return replace(self, arguments={name: value for name, value in self.arguments.items() if name in names})
+
+    def for_uuids(self, uuids: Sequence[str], where: JsonObject | None = None) -> ClassRequest:
+        """Return a request that reads the objects with these uuids, if they match `where`, instead of searching."""
+        scope = self.keeping("consistencyLevel", "tenant")
+        return scope.changed(where=narrowed(where, by_uuids(uuids)), limit=len(uuids))
+
     def selecting(self, names: Iterable[str]) -> ClassRequest:
         """Return a request that also selects the named properties. Missing ones are added as hidden fields."""
-        added = [field_node(name, alias=HIDDEN + name) for name in dict.fromkeys(names) if not self.key_of(name)]
+        added = [new_field(name, key=HIDDEN + name) for name in dict.fromkeys(names) if not self.key_of(name)]
         return replace(self, hidden=(*self.hidden, *added)) if added else self
 
-    def node(self) -> FieldNode:
-        """Return the GraphQL field to send for this request, with the changes of all workarounds."""
-        if not self.reasons:
-            return self.given
-        return with_arguments(with_selections(self.given, [*selections(self.given), *self.hidden]), self.arguments)
+    def node(self) -> SelectionNode:
+        """Return the GraphQL node to send, with the hidden fields."""
+        whole = replace(self, selection=Selection((*self.fields, *self.hidden))) if self.hidden else self
+        return SelectedField.node(whole)
 
 
-class Workaround(ABC):
-    """The base class of workarounds for server bugs.
+Classes: TypeAlias = "list[tuple[SelectedField, ClassRequest]]"
+"""The classes of a query, each with its root field."""
 
-    The docstring of each subclass gives the symptom, the remedy, the cost and a link to the server's source.
 
-    `run` yields a `ClassRequest` and receives its rows. The later workarounds may change that request further. If a
-    lookup raises `LookUpError`, the request is sent without this workaround, and the user gets a warning.
+def read_roots(
+    document: DocumentNode, written_text: str | None, operation_name: str | None, words: set[str]
+) -> tuple[Sequence[SelectedField], Classes]:
+    """Return the root fields and the classes of a query, with its variables, directives and named fragments resolved.
+
+    The operation, the root fields and the classes each have a single type, so their fragments become plain fields.
+
+    `written_text` is None if the client generated the document, which then has none of these. For such a document,
+    `words` gets the names of all fields, of the classes' arguments and of their keys. The key `vector` is left out, so
+    that this word always means the field.
     """
-
-    name: ClassVar[str]
-    """The subject of the workaround, for the log and for warnings."""
-    fault: ClassVar[Fault | None]
-    """The server bug, which lists the affected versions. None means that the workaround runs on all versions."""
-    kinds: ClassVar[frozenset[Kind]]
-    triggers: ClassVar[frozenset[str]]
-    """The words that make the workaround relevant: arguments, keys of a search, operators, or `topOccurrences`.
-
-    A query that has no trigger of any workaround skips the workarounds, which keeps it fast.
-    """
-    is_optional: ClassVar[bool] = True
-    """True if `repairs=False` turns the workaround off. False for most warnings, and for required rewrites."""
-
-    def __init__(self, server: LookUps) -> None:
-        self.server = server
-
-    @abstractmethod
-    def applies(self, request: ClassRequest) -> bool:
-        """Return True if the server bug may affect a request. This check sends nothing to the server."""
-
-    @abstractmethod
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        """Yield the requests that avoid the server bug, and return the correct rows for `request`."""
+    if written_text is not None and (operation_name or not _is_plain(document, written_text)):
+        merged, classes = merged_roots(document, {}, operation_name)
+        for _, request in classes:
+            request.selection = request.selection and request.selection.of_any()
+        document = document_of(merged)
+    operation: Any = document.definitions[0]
+    roots = written_fields(operation.selection_set.selections, words)
+    classes = _as_classes(roots)
+    for _, request in classes:
+        for name, value in request.arguments.items():
+            words |= {name, *value} - {"vector"} if type(value) is dict else {name}
+    return roots, classes
 
 
-def rows_of(request: ClassRequest) -> WorkaroundFlow:
-    """Pass a request on to the later workarounds, and return its rows."""
-    rows: Rows = yield request
-    return rows
+def merged_roots(
+    document: DocumentNode, variables: Mapping[str, Any], operation_name: str | None
+) -> tuple[Sequence[SelectedField], Classes]:
+    """Return the root fields and the classes of any document, with their fields merged and sorted."""
+    roots = selected_fields(document, variables, operation_name).of_any().fields
+    return roots, _as_classes(roots)
+
+
+def _as_classes(roots: Iterable[SelectedField]) -> Classes:
+    """Turn the fields below root fields that were just read into `ClassRequest`s."""
+    classes: Classes = []
+    for root in roots:
+        kind: Any = root.name
+        requests: list[ClassRequest] = []
+        for each in root.fields:
+            arguments = each.arguments
+            if None in arguments.values():
+                arguments = {name: value for name, value in arguments.items() if value is not None}
+            request = ClassRequest(each.name, each.key, arguments, each.selection, kind=kind)
+            request.written = each.written
+            requests.append(request)
+            classes.append((root, request))
+        if requests:
+            root.selection = Selection(tuple(requests))
+    return classes
+
+
+def _is_plain(document: DocumentNode, text: str) -> bool:
+    """Return True for a single query without variables or directives, and with fragments only below its classes."""
+    operation, *others = document.definitions
+    if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
+        return False
+    return operation.operation is OperationType.QUERY and _has_only_fields(operation, 3)
+
+
+def _has_only_fields(node: FieldNode | OperationDefinitionNode, levels: int) -> bool:
+    return not levels or all(
+        isinstance(each, FieldNode) and _has_only_fields(each, levels - 1) for each in selections(node)
+    )

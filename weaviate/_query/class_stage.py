@@ -5,58 +5,44 @@ from __future__ import annotations
 from contextlib import closing
 from dataclasses import replace
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
-
-from graphql import EnumValueNode, FieldNode, ListValueNode, ObjectValueNode
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
-from weaviate._query.class_request import HIDDEN, ClassRequest, rows_of
+from weaviate._query.class_request import HIDDEN, ClassRequest
 from weaviate._query.conditions import listed, operators_in
 from weaviate._query.look_ups import LookUpError, LookUps
-from weaviate._query.query_nodes import with_selections
 from weaviate._query.staged_query import INVALID_QUERY, log_workaround
+from weaviate._query.workaround import rows_of
 from weaviate.connect.flow import intercept
-from weaviate.gql.document import field_node, fields_of, key_of, query_document
 from weaviate.gql.searches import warn_of_unused_weights
 from weaviate.search.argument_types import check_arguments
-from weaviate.search.fields import entries
+from weaviate.search.fields import EnumName, document_of, new_field
 from weaviate.types import is_list, is_object
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Sequence
 
-    from graphql import ValueNode
-
     from weaviate._core.server_faults import Release
-    from weaviate._query.class_request import Kind, Rows, Workaround, WorkaroundFlow
+    from weaviate._query.class_request import Kind, Rows
     from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate._query.workaround import Workaround, WorkaroundFlow
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import FlowStep
     from weaviate.types import JsonObject
 
 
-class _EnabledWorkarounds(NamedTuple):
-    """The workarounds that are enabled for one kind of request and one server version.
-
-    `triggers` has the words that make any of these workarounds relevant to a query, such as "sort" or "IsNull".
-    """
-
-    workarounds: tuple[type[Workaround], ...]
-    triggers: frozenset[str]
+_TOP = frozenset({"topOccurrences"})
 
 
 @lru_cache(maxsize=64)
-def _enabled_workarounds(
-    workarounds: tuple[type[Workaround], ...], kind: str, release: Release, *, repairs: bool
-) -> _EnabledWorkarounds:
-    chosen = tuple(
-        each
-        for each in workarounds
-        if kind in each.kinds and (repairs or not each.is_optional) and (not each.fault or each.fault.is_in(release))
-    )
-    return _EnabledWorkarounds(chosen, frozenset[str]().union(*(each.triggers for each in chosen)))
+def _enabled(
+    stage: ForEachClass, kind: str, release: Release, *, repairs: bool
+) -> tuple[Sequence[type[Workaround]], frozenset[str]]:
+    """Return the workarounds for one kind of request and one server version, and all of their triggers."""
+    chosen = [each for each in stage.workarounds if kind in each.kinds and each.is_enabled(release, repairs=repairs)]
+    return chosen, frozenset[str]().union(*(each.triggers for each in chosen))
 
 
 class ForEachClass:
@@ -70,27 +56,32 @@ class ForEachClass:
 
     def __call__(self, query: StagedQuery) -> StageFlow[JsonObject] | None:
         """Return the flow that answers a query with workarounds, or None if the query triggers no workaround."""
-        connection = query.context.connection
+        release, repairs = query.context.connection.apis.release, query.context.connection.repairs
         text = query.written_text
-        if text is not None and not self._may_apply_to(text, connection):
-            return None
+        # A text is parsed only if it has a trigger, or may deserve a warning about its weights or dates.
+        if text is not None and not ("weights" in text or may_have_far_date(text)):
+            kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
+            if all(query.words.isdisjoint(_enabled(self, kind, release, repairs=repairs)[1]) for kind in kinds):
+                return None
         parts: list[_ClassPart] = []
         try:
-            for root, node in query.classes():
+            for root, request in query.classes():
                 if text is not None:  # builders have warned already
-                    for name, value in entries(node.arguments or (), {}).items():
+                    for name, value in request.arguments.items():
                         _warn_of_far_dates(value)
                         warn_of_unused_weights(name, value)
-                enabled = self._enabled_workarounds(root.name.value, connection)
-                if node.name.value in (query.expiring or ()) or _has_trigger(root.name.value, node, enabled.triggers):
-                    parts.append(_ClassPart(query, request_of(query, root, node), enabled.workarounds, key_of(root)))
+                workarounds, triggers = _enabled(self, request.kind, release, repairs=repairs)
+                if request.name in (query.expiring or ()) or _has_trigger(query, request, triggers):
+                    check_request(query, request)
+                    parts.append(_ClassPart(query, request, workarounds, root.key))
         except INVALID_QUERY:
             return None
         return _answer(query, parts) if parts else None
 
     def applies_to_filter(self, kind: Kind, where: JsonObject, connection: BaseConnection) -> bool:
         """Return True if the filter of an iteration, export, delete or update triggers a workaround."""
-        return not self._enabled_workarounds(kind, connection).triggers.isdisjoint(operators_in(where))
+        _, triggers = _enabled(self, kind, connection.apis.release, repairs=connection.repairs)
+        return not triggers.isdisjoint(operators_in(where))
 
     def rewrite_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[tuple[ClassRequest, str]]:
         """Apply the workarounds to a "Read" or "Write" request, without sending the request itself.
@@ -98,79 +89,53 @@ class ForEachClass:
         Return the rewritten request, and a warning about skipped workarounds. The warning is "" if none was skipped.
         """
         connection = query.context.connection
-        part = _ClassPart(query, request, self._enabled_workarounds(request.kind, connection).workarounds, request.kind)
+        workarounds, _ = _enabled(self, request.kind, connection.apis.release, repairs=connection.repairs)
+        part = _ClassPart(query, request, workarounds, request.kind)
         with closing(part.flow()) as flow:
             rewritten = cast("ClassRequest", (yield from _until_request(flow)))
         if rewritten.reasons:
-            document = query_document(field_node(request.kind, [rewritten.node()]))
+            document = document_of([new_field(request.kind, rewritten)])
             log_workaround(document, " and ".join(rewritten.reasons), connection)
         return rewritten, part.warning()
 
-    def _enabled_workarounds(self, kind: str, connection: BaseConnection) -> _EnabledWorkarounds:
-        return _enabled_workarounds(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
 
-    def _may_apply_to(self, text: str, connection: BaseConnection) -> bool:
-        """Return False if the query text shows that this stage has nothing to do, so it need not be parsed.
-
-        Return True if the text has a word that makes a workaround relevant, such as "sort", or seems to have a date
-        that overflows the server's index, or weights.
-        """
-        kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
-        has_trigger = any(
-            word in text for kind in kinds for word in self._enabled_workarounds(kind, connection).triggers
-        )
-        return has_trigger or may_have_far_date(text) or "weights" in text
-
-
-def request_of(query: StagedQuery, root: FieldNode, node: FieldNode) -> ClassRequest:
-    """Build the `ClassRequest` for a class field. Raises `QueryTypeError` for arguments of the wrong type."""
-    arguments = {name: value for name, value in entries(node.arguments or (), {}).items() if value is not None}
-    check_arguments(root.name.value, arguments)
+def check_request(query: StagedQuery, request: ClassRequest) -> None:
+    """Raise `QueryTypeError` for arguments of the wrong type, and give a request what its typed class declares."""
+    check_arguments(request.kind, request.arguments)
     # `bm25` in an aggregate is an extension of this client, so it is checked by the rules for `Get`.
-    check_arguments("Get", {"bm25": arguments.get("bm25")})
-    required = query.required_properties(key_of(node))
-    declared = query.expiring.get(node.name.value) if query.expiring else None
-    return ClassRequest(cast("Kind", root.name.value), node, arguments, required=required, declared=declared)
+    check_arguments("Get", {"bm25": request.arguments.get("bm25")})
+    request.required = query.required_properties(request.key)
+    request.declared = query.expiring.get(request.name) if query.expiring else None
 
 
-def _has_trigger(kind: str, node: FieldNode, triggers: frozenset[str]) -> bool:
-    """Return True if a class field uses one of the `triggers`.
+def _has_trigger(query: StagedQuery, request: ClassRequest, triggers: frozenset[str]) -> bool:
+    """Return True if a request uses one of the `triggers`.
 
-    A trigger is a word that makes a workaround relevant: an argument, a key of a `near...` search, a filter operator,
-    or `topOccurrences`. The trigger "offset" counts only if the field also has a filter, and the keys of a search don't
-    count in a `Get` with a limit.
+    The trigger "offset" counts only if the request also has a filter, and the keys of a `near...` search don't count in
+    a `Get` with a limit.
     """
-    if "topOccurrences" in triggers and _selects_top_occurrences(node):
+    arguments = request.arguments
+    words = set(arguments) if "where" in arguments else arguments.keys() - {"offset"}
+    if request.kind != "Get" or "limit" not in arguments:
+        for name, value in arguments.items():
+            if name.startswith("near") and type(value) is dict:
+                words |= {*value}
+    if triggers >= _TOP and not query.words.isdisjoint(_TOP) and request.nested(_TOP):
         return True
-    if not node.arguments:
-        return False
-    arguments = {each.name.value: each.value for each in node.arguments}
-    if "where" not in arguments:
-        arguments.pop("offset", None)
-    elif _has_operator(arguments["where"], triggers):
-        return True
-    if not triggers.isdisjoint(arguments):
-        return True
-    if kind == "Get" and "limit" in arguments:
-        return False
-    searches = [value for name, value in arguments.items() if name.startswith("near")]
-    return any(each.name.value in triggers for near in searches for each in getattr(near, "fields", ()))
+    return not triggers.isdisjoint(words) or ("where" in arguments and _has_operator(arguments["where"], triggers))
 
 
-def _selects_top_occurrences(node: FieldNode) -> bool:
-    return any(each.name.value == "topOccurrences" for parent in fields_of(node) for each in fields_of(parent))
-
-
-def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
-    if isinstance(where, ListValueNode):
-        return any(_has_operator(operand, operators) for operand in where.values)
-    if not isinstance(where, ObjectValueNode):
-        return False
-    for each in where.fields:
-        if isinstance(each.value, EnumValueNode) and each.value.value in operators:
-            return True
-        if each.name.value == "operands" and _has_operator(each.value, operators):
-            return True
+def _has_operator(where: Any, operators: frozenset[str]) -> bool:
+    waiting: list[Any] = [where]
+    while waiting:
+        each = waiting.pop()
+        kind = each.__class__
+        if kind is list:
+            waiting += each
+        elif kind is dict:
+            if type(each.get("operator")) is EnumName and each["operator"] in operators:
+                return True
+            waiting.append(each.get("operands"))
     return False
 
 
@@ -201,7 +166,7 @@ class _ClassPart:
         self, query: StagedQuery, request: ClassRequest, workarounds: Sequence[type[Workaround]], root_key: str
     ) -> None:
         self.request = request
-        self.path = [root_key, key_of(request.given)]
+        self.path = [root_key, request.key]
         tenant = request.arguments.get("tenant")
         self.server = LookUps(query, request.kind, request.class_name, tenant)
         self._workarounds = workarounds
@@ -322,7 +287,11 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     for flow in flows:
         first_request = yield from _until_request(flow)
         requests.append(cast("ClassRequest", first_request))
-    answer: JsonObject = yield _with_requests(query, parts, requests)
+    changed = {id(part.request): request for part, request in zip(parts, requests, strict=True) if request.reasons}
+    reason = " and ".join(dict.fromkeys(reason for request in requests for reason in request.reasons))
+    answer: JsonObject = (
+        yield query.with_requests(lambda each: changed.get(id(each), each), reason) if changed else query
+    )
     for part, flow in zip(parts, flows, strict=True):
         root_key, key = part.path
         root = section(answer.get("data"), root_key)
@@ -336,17 +305,6 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     return answer
 
 
-def _with_requests(query: StagedQuery, parts: Sequence[_ClassPart], requests: Sequence[ClassRequest]) -> StagedQuery:
-    """Return a query in which the rewritten requests replace the class fields that the user wrote."""
-    pairs = zip(parts, requests, strict=True)
-    changed = {id(part.request.given): request.node() for part, request in pairs if request.reasons}
-    if not changed:
-        return query
-    roots = [with_selections(root, (changed.get(id(each), each) for each in fields_of(root))) for root in query.roots()]
-    reasons = dict.fromkeys(reason for request in requests for reason in request.reasons)
-    return query.with_roots(roots, " and ".join(reasons))
-
-
 def _finish(
     query: StagedQuery, part: _ClassPart, flow: WorkaroundFlow, rows: Rows
 ) -> StageFlow[tuple[Rows | None, list[Any]]]:
@@ -357,8 +315,7 @@ def _finish(
     root_key, key = part.path
     following = yield from _until_request(flow, rows)
     while isinstance(following, ClassRequest):
-        alias = None if root_key == following.kind else root_key
-        root = field_node(following.kind, [following.node()], alias=alias)
+        root = new_field(following.kind, following, key=root_key)
         answer: JsonObject = yield query.with_roots([root], " and ".join(following.reasons) or "a failed look-up")
         if answer.get("errors"):
             return None, listed(answer["errors"])

@@ -1,4 +1,7 @@
-"""The last stages for a query that is sent over GraphQL: two workarounds, and the HTTP request."""
+"""The last stages for a query that is sent over GraphQL: two workarounds, and the HTTP request.
+
+Both workarounds edit the document itself, so that the server gets its variables and fragments as they were written.
+"""
 
 from __future__ import annotations
 
@@ -9,26 +12,25 @@ from graphql import SKIP, DirectiveNode, FieldNode, FragmentDefinitionNode, Sele
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
-from weaviate._query.query_nodes import is_module_call
-from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.workaround import Workaround
 from weaviate._server.catalog import resolve_all
 from weaviate._server.error_texts import alias_in_filter, graphql_refusal
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
 from weaviate.connect.operations import decode_object
 from weaviate.connect.repeatable import PAID_FIELDS
-from weaviate.gql.document import argument_node, boolean_node, name_node, selections
+from weaviate.gql.document import argument_node, boolean_node, fields_of, name_node, selections
 from weaviate.gql.execute import post_graphql
-from weaviate.types import is_list, is_object
+from weaviate.types import JsonObject, is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
     from graphql import SelectionNode
 
-    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate._query.staged_query import StageFlow
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
 
 
 class GraphQLOffError(Exception):
@@ -59,7 +61,7 @@ def post(query: StagedQuery) -> Flow[JsonObject]:
     raise GraphQLOffError(reason, response)
 
 
-def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
+class AliasInFilter(Workaround[StagedQuery, JsonObject]):
     """Retry a filtered query that failed because it names its class by an alias.
 
     Symptom: the GraphQL API looks up the properties of the filter under the alias, and returns an error.
@@ -67,20 +69,25 @@ def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
     they may call a paid model.
     Cost: two more requests, and only after that error.
     """
-    answer: JsonObject = yield query
-    errors: list[Any] = answer["errors"] if is_list(answer.get("errors")) else []
-    names = [(error, name) for error in errors if (name := _unknown_class(error))]
-    classes = yield from resolve_all([name for _, name in names], node_first=True)
-    failed = [error for error, name in names if classes[name] != name]
-    if not failed:
-        return answer
-    paths = {tuple(error["path"]) for error in failed}
-    failed_parts = visit(query.ast(), _FailedFields(paths, classes))
-    second = yield query.with_document(failed_parts, "a filter on an alias")
-    for root, key in paths:
-        answer["data"][root][key] = section(section(second, "data"), root).get(key)
-    errors = [error for error in errors if error not in failed] + list(second.get("errors") or ())
-    return {"data": answer["data"], "errors": errors} if errors else {"data": answer["data"]}
+
+    name = "a filter on an alias"
+
+    def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
+        answer: JsonObject = yield query
+        if not is_list(errors := answer.get("errors")):
+            return answer
+        names = [(error, name) for error in errors if (name := _unknown_class(error))]
+        classes = yield from resolve_all([name for _, name in names], node_first=True)
+        failed = [error for error, name in names if classes[name] != name]
+        if not failed:
+            return answer
+        paths = {tuple(error["path"]) for error in failed}
+        failed_parts = visit(query.ast(), _FailedFields(paths, classes))
+        second = yield query.with_document(failed_parts, self.name)
+        for root, key in paths:
+            answer["data"][root][key] = section(section(second, "data"), root).get(key)
+        errors = [error for error in errors if error not in failed] + list(second.get("errors") or ())
+        return {"data": answer["data"], "errors": errors} if errors else {"data": answer["data"]}
 
 
 def _unknown_class(error: object) -> str | None:
@@ -125,7 +132,7 @@ class _FailedFields(Visitor):
         )
 
 
-def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
+class ReferenceAfterModule(Workaround[StagedQuery, JsonObject]):
     """Reorder a selection so that cross-references come before module fields such as `generate`.
 
     Earlier stages sort the fields, so this stage must run just before the request is sent.
@@ -136,18 +143,19 @@ def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
     Cost: none.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_fields.go#L728
     """
-    text = query.build()
-    if "..." not in text or not any(name in text for name in PAID_FIELDS):
-        return None
-    if not REFERENCE_AFTER_MODULE.is_in(query.context.connection.apis.release):
-        return None
-    try:
-        changed = visit(query.ast(), _ModulesLast())
-    except INVALID_QUERY:
-        return None
-    if changed is query.ast():
-        return None
-    return answer_to(query.with_document(changed, "a reference after a module"))
+
+    name = "a reference after a module"
+    fault = REFERENCE_AFTER_MODULE
+    triggers = frozenset(PAID_FIELDS)
+
+    def applies(self, query: StagedQuery) -> bool:
+        if "..." not in query.build():
+            return False
+        self._document = visit(query.ast(), _ModulesLast())
+        return self._document is not query.ast()
+
+    def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
+        return answer_to(query.with_document(self._document, self.name))
 
 
 class _ModulesLast(Visitor):
@@ -156,10 +164,15 @@ class _ModulesLast(Visitor):
         return SKIP
 
     def leave_selection_set(self, node: SelectionSetNode, *_: object) -> SelectionSetNode | None:
-        from_module = dropwhile(lambda each: not is_module_call(each), node.selections)
+        from_module = dropwhile(lambda each: not _is_module_call(each), node.selections)
         if not any(map(_is_reference, from_module)):
             return None
-        return SelectionSetNode(selections=tuple(sorted(node.selections, key=is_module_call)))
+        return SelectionSetNode(selections=tuple(sorted(node.selections, key=_is_module_call)))
+
+
+def _is_module_call(node: SelectionNode) -> bool:
+    is_additional = isinstance(node, FieldNode) and node.name.value == "_additional"
+    return is_additional and any(each.name.value in PAID_FIELDS for each in fields_of(node))
 
 
 def _is_reference(node: SelectionNode) -> bool:

@@ -11,14 +11,13 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import expiry_filter, has_several_shards, has_tenants, properties_by_name, section
 from weaviate._query.conditions import METADATA, is_name, listed, sort_key
-from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
 from weaviate._server.catalog import find_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.patience import may_pass
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError, WeaviateGraphQLError
-from weaviate.gql.document import field_node
 from weaviate.gql.selection import parse_selection
+from weaviate.search.fields import SelectedField, new_field, written_fields
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_list
 from weaviate.warnings import Warnings, warn_caller
@@ -28,6 +27,7 @@ if TYPE_CHECKING:
 
     from weaviate._core.server_faults import Fault
     from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
 UUID = "_additional{id}"
@@ -48,12 +48,12 @@ class LookUpError(Exception):
 
 
 class LookUps:
-    """Sends lookups about the class and tenant of one request.
+    """Sends lookups about the class and tenant of one request. A workaround for a whole query has no class.
 
     The methods raise `LookUpError` if a lookup fails, unless their docstring says otherwise.
     """
 
-    def __init__(self, query: StagedQuery, kind: str, class_name: str, tenant: Any) -> None:
+    def __init__(self, query: StagedQuery, kind: str = "Get", class_name: str = "", tenant: Any = None) -> None:
         self.connection = query.context.connection
         self.reason = ""
         """The name of the workaround that is running, for the log and for warnings."""
@@ -61,7 +61,7 @@ class LookUps:
         """The cause of the failure for each workaround that was skipped, by the name of the workaround."""
         self._query = query
         self._catalog = query.context.catalog
-        self._class_name = class_name
+        self.class_name = class_name
         self._tenant = tenant
         self._may_use_cache = kind != "Write"
         self._is_job = kind in {"Read", "Write"}
@@ -83,7 +83,7 @@ class LookUps:
         example because it lacks one of the `needed` properties.
         """
         if self._definition is None and self._may_use_cache:
-            cached = self._catalog.recall(self._class_name)
+            cached = self._catalog.recall(self.class_name)
             if cached.is_current:
                 self._definition = cached.value
                 self._is_cached = True
@@ -107,7 +107,7 @@ class LookUps:
         known = self._catalog.recall(name)
         if known.is_current:
             return cast("JsonObject", known.value)
-        if name == self._class_name:
+        if name == self.class_name:
             return (yield from self.definition_if_known())
         return (yield from LookUps(self._query, "Write", name, self._tenant).definition_if_known())
 
@@ -170,7 +170,7 @@ class LookUps:
 
     def _read_definition(self) -> StageFlow[None]:
         self._is_cached = False
-        look_up = self._catalog.learn(self._class_name, find_class(self._class_name, from_leader=False))
+        look_up = self._catalog.learn(self.class_name, find_class(self.class_name, from_leader=False))
         try:
             found = yield from look_up
         except WeaviateBaseError as error:
@@ -179,7 +179,7 @@ class LookUps:
             self._definition = LookUpError(str(error))
             return
         is_class = found is not None and "class" in found
-        self._definition = found if is_class else LookUpError(f"the class {self._class_name} was not found")
+        self._definition = found if is_class else LookUpError(f"the class {self.class_name} was not found")
 
     # Objects
 
@@ -189,7 +189,7 @@ class LookUps:
 
     def check_permission(self, selection: str) -> StageFlow[None]:
         """Raise `LookUpError` unless the credentials may read a selection. Only a success is cached."""
-        key = "readable", self._class_name, self._tenant, selection
+        key = "readable", self.class_name, self._tenant, selection
         if not (self.connection.apis.is_local_mode or self._catalog.recall(key).is_current):
             yield from self.rows(selection, limit=1)
             self._catalog.keep(key, value=True)
@@ -236,7 +236,7 @@ class LookUps:
         is None, nothing is cached. A cached result can be stale, so the caller must not rely on the exact value of a
         result above `FEW`.
         """
-        key = "many", self._class_name, self._tenant, subject
+        key = "many", self.class_name, self._tenant, subject
         if subject is not None and self._may_use_cache:
             cached = self._catalog.recall(key)
             if cached.is_current:
@@ -259,7 +259,7 @@ class LookUps:
 
         True is cached under the key `subject`, so use this method only for filters that no later write can make match.
         """
-        key = "empty", self._class_name, self._tenant, subject
+        key = "empty", self.class_name, self._tenant, subject
         if self._may_use_cache and self._catalog.recall(key).is_current:
             return True
         rows = yield from self.rows(UUID, where=where, limit=1)
@@ -280,9 +280,9 @@ class LookUps:
         return rows if limit == number else None
 
     def _ask(self, root: str, selection: str, arguments: JsonObject) -> StageFlow[list[JsonObject]]:
-        node = field_node(self._class_name, parse_selection(selection))
-        node = with_arguments(node, {**arguments, "tenant": self._tenant})
-        query = self._query.with_roots([field_node(root, [node])], f"{self.reason} (look-up)")
+        request = new_field(self.class_name, *parsed_fields(selection))
+        request.arguments = {**arguments, "tenant": self._tenant}
+        query = self._query.with_roots([new_field(root, request)], f"{self.reason} (look-up)")
         try:
             answer = yield from answer_to(query)
             if answer.get("errors"):
@@ -292,20 +292,20 @@ class LookUps:
             if _is_unreachable(error) or (self._is_job and may_pass(error)):
                 raise
             raise LookUpError(str(error)) from None
-        rows = section(answer.get("data"), root).get(self._class_name)
+        rows = section(answer.get("data"), root).get(self.class_name)
         if not is_list(rows):
             raise LookUpError("the answer has no rows")
         return rows
 
     def say_once(self, key: Hashable, text: str, *, is_warning: bool) -> None:
         """Warn about this class or log the text, once for each key. A warning that is raised does not count."""
-        if (self._class_name, key) in self._catalog.warned:
+        if (self.class_name, key) in self._catalog.warned:
             return
         if is_warning:
-            warn_caller(f"{self._class_name}: {text}", UserWarning)
+            warn_caller(f"{self.class_name}: {text}", UserWarning)
         else:
-            _LOG.warning("%s: %s", self._class_name, text)
-        self._catalog.warned.add((self._class_name, key))
+            _LOG.warning("%s: %s", self.class_name, text)
+        self._catalog.warned.add((self.class_name, key))
 
     # Cost
 
@@ -317,7 +317,7 @@ class LookUps:
         `remedy` is the advice in the warning. `number` is the number of objects, if the caller knows it. Otherwise the
         matches of `where` are counted, at most once a minute.
         """
-        stored_name = self._definition["class"] if isinstance(self._definition, dict) else self._class_name
+        stored_name = self._definition["class"] if isinstance(self._definition, dict) else self.class_name
         warning = stored_name, self.reason
         if warning in self._catalog.warned or self.connection.apis.is_local_mode:
             return
@@ -333,7 +333,7 @@ class LookUps:
                 return
         if number >= _SLOW_WARNING_THRESHOLD:
             self._catalog.warned.add(warning)
-            _LOG.warning("%s", Warnings.slow_workaround.text.format(self.reason, self._class_name, number, remedy))
+            _LOG.warning("%s", Warnings.slow_workaround.text.format(self.reason, self.class_name, number, remedy))
 
 
 def count_limit(where: object) -> int | None:
@@ -344,6 +344,11 @@ def count_limit(where: object) -> int | None:
     https://github.com/weaviate/weaviate/blob/v1.39.0/entities/aggregation/params.go#L83
     """
     return 1 if where is None else None
+
+
+def parsed_fields(selection: str) -> tuple[SelectedField, ...]:
+    """Return the fields of a GraphQL selection, such as `UUID`."""
+    return written_fields(parse_selection(selection), set())
 
 
 def uuids_of(rows: Iterable[JsonObject]) -> list[str]:

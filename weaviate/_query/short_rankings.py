@@ -20,15 +20,15 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StagedQuery, StageFlow
-    from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
 FEWEST_CAPPED = 50
 """A search with fewer results is not worth a lookup of the rescore limit."""
 
 
-def warn_if_cut_short(query: StagedQuery, search: SelectedField, count: int) -> StageFlow[None]:
+def warn_if_cut_short(query: StagedQuery, search: ClassRequest, count: int) -> StageFlow[None]:
     """Warn if the server may have cut off the ranking of a search with a depth, which has only `count` results."""
     hybrid = section(search.arguments, "hybrid")
     # A keyword search fails if the server can't rank that many results. A small ranking is not worth a lookup.

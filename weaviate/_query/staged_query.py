@@ -1,6 +1,9 @@
 """`StagedQuery`, which wraps a query while it passes through the stages, and the functions that run the stages.
 
-A stage is a function that takes a `StagedQuery`. It returns None if it has nothing to do. Otherwise it returns a flow:
+A stage sees a query as `SelectedField`s, read once from its document. The field of each class is a `ClassRequest`. The
+document and its text are only for the stages that send the query.
+
+A stage is a callable that takes a `StagedQuery`. It returns None if it has nothing to do. Otherwise it returns a flow:
 a generator that yields requests and receives their responses. The flow of a stage may also yield a query. The later
 stages then run that query, and the flow receives the answer:
 
@@ -15,27 +18,30 @@ import logging
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
-from graphql import EnumValueNode, FieldNode, GraphQLError, ObjectValueNode, Visitor, visit
+from graphql import EnumValueNode, GraphQLError, ObjectValueNode, Visitor, visit
 
-from weaviate._query.query_nodes import calls_models, plain_roots
+from weaviate._query.class_request import read_roots
 from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import is_paid, may_have_run
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.builder import QueryBuilder
-from weaviate.gql.document import fields_of, print_node, print_short, query_document
+from weaviate.gql.document import print_short
 from weaviate.gql.execute import QueryDocument, QueryText
+from weaviate.search.fields import document_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Mapping, Sequence
+    from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 
     from graphql import ArgumentNode, DocumentNode, ObjectFieldNode
 
+    from weaviate._query.class_request import Classes, ClassRequest
     from weaviate._server.catalog import Catalog
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.transport import Response
     from weaviate.gql.execute import QueryLike
+    from weaviate.search.fields import SelectedField
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
@@ -81,22 +87,37 @@ class PaidCallTracker:
         return response
 
 
-class StagedQuery:
-    """A query that is parsed and printed at most once, however many stages read it."""
+class _Text(str):
+    """The text of a query, which stands in for the set of its words."""
 
-    def __init__(self, source: QueryLike, operation_name: str | None, context: QueryContext) -> None:
+    __slots__ = ()
+
+    def isdisjoint(self, words: Iterable[str]) -> bool:
+        return not any(map(self.__contains__, words))
+
+
+class StagedQuery:
+    """A query that is parsed, converted and printed at most once, however many stages read it."""
+
+    def __init__(
+        self, source: QueryLike, operation_name: str | None, context: QueryContext, *, is_own: bool = False
+    ) -> None:
         self.operation_name = operation_name
         self.context = context
-        self.written_text = source.build() if isinstance(source, (QueryDocument, QueryText)) else None
-        """The query text, if the user wrote it. None for a builder's query, which has no variables or fragments."""
+        self.written_text = source.build() if not is_own and isinstance(source, (QueryDocument, QueryText)) else None
+        """The query text, if the user wrote it. None if the client made the query, without variables or fragments."""
         self.paid_calls: PaidCallTracker | None = None
         self.expiring: Mapping[str, JsonObject] | None = getattr(source, "_expiring", None)
         """The definitions of the query's typed classes that hide expired objects, by name. None for a query by name."""
         self._source = source
         self._text = self.written_text
         self._document: DocumentNode | None = None
-        self._classes: list[tuple[FieldNode, FieldNode]] | None = None
-        self._roots: Sequence[FieldNode] | None = None
+        self._classes: Classes | None = None
+        self._roots: Sequence[SelectedField] = ()
+        self.words: set[str] | _Text = set() if self.written_text is None else _Text(self.written_text)
+        """The names of the query's fields, of its arguments and of their keys. A text is not parsed for them."""
+        if self.written_text is None:
+            self.classes()
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document.
@@ -113,23 +134,20 @@ class StagedQuery:
             self._text = self._source.build()
         return self._text
 
-    def roots(self) -> Sequence[FieldNode]:
-        """Return the root fields, such as `Get` and `Aggregate`, with variables and directives resolved.
-
-        An invalid query raises one of the exceptions in `INVALID_QUERY`.
-        """
-        if self._roots is None:
-            self._roots = plain_roots(self.ast(), self.written_text, self.operation_name)
-        return self._roots
-
-    def classes(self) -> list[tuple[FieldNode, FieldNode]]:
-        """Return a pair (root field, class field) for each class in the query.
-
-        An invalid query raises one of the exceptions in `INVALID_QUERY`.
-        """
+    def classes(self) -> Classes:
+        """Return a pair (root field, request) for each class in the query. An invalid query has none."""
         if self._classes is None:
-            self._classes = [(root, node) for root in self.roots() for node in fields_of(root)]
+            words = self.words if isinstance(self.words, set) else set[str]()
+            try:
+                self._roots, self._classes = read_roots(self.ast(), self.written_text, self.operation_name, words)
+            except INVALID_QUERY:
+                self._classes = []
         return self._classes
+
+    def roots(self) -> Sequence[SelectedField]:
+        """Return the root fields, such as `Get` and `Aggregate`. An invalid query has none."""
+        self.classes()
+        return self._roots
 
     def required_properties(self, name: str) -> frozenset[str]:
         """Return the properties that a typed class requires, for the class field with this name or alias."""
@@ -140,45 +158,36 @@ class StagedQuery:
 
     def is_paid(self) -> bool:
         """Return True if a module may call a model for the query: to embed a search, to rerank or to generate."""
-        queries = [node for _, node in self.classes()]
-        names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
-        may_embed = any(name.startswith(("ask", "hybrid", "near")) for name in names)
-        return may_embed or any(map(calls_models, queries))
+        return any(
+            request.calls_models or not {"bm25", "nearObject", "nearVector"}.issuperset(request.searches)
+            for _, request in self.classes()
+        )
 
-    def with_roots(self, roots: Sequence[FieldNode], reason: str) -> StagedQuery:
-        """Return a new query with the given root fields, for a workaround to send. `reason` is for the debug log.
+    def with_requests(self, change: Callable[[ClassRequest], ClassRequest], reason: str) -> StagedQuery:
+        """Return a new query that has `change(request)` in place of each class, as `with_roots` does."""
+        changed = {id(request): change(request) for _, request in self.classes()}
+        roots = [root.with_fields(changed[id(each)] for each in root.fields) for root in self._roots]
+        return self.with_roots(roots, reason)
 
-        The new query shares the context and the `paid_calls` of this query.
+    def with_roots(self, roots: Sequence[SelectedField], reason: str) -> StagedQuery:
+        """Return a new query with the given root fields, for a workaround to send."""
+        return self.with_document(document_of(roots), reason, is_own=True)
+
+    def asking(self, reason: str) -> Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]:
+        """Return a function that sends root fields as `with_roots` does, and returns their answer."""
+        return lambda roots: answer_to(self.with_roots(roots, reason))
+
+    def with_document(self, document: DocumentNode, reason: str, *, is_own: bool = False) -> StagedQuery:
+        """Return a new query that shares the context and the `paid_calls` of this one. `reason` is for the debug log.
+
+        `is_own` is False for a changed copy of the user's document, which keeps its fragments and operations.
         """
-        document = query_document(*roots)
         log_workaround(document, reason, self.context.connection)
-        derived = StagedQuery(_PlainDocument(document), None, self.context)
+        operation_name = None if is_own else self.operation_name
+        derived = StagedQuery(QueryDocument(document), operation_name, self.context, is_own=is_own)
         derived.expiring = self.expiring
         derived.paid_calls = self.paid_calls
         return derived
-
-    def with_document(self, document: DocumentNode, reason: str) -> StagedQuery:
-        """Return a new query for a changed copy of the whole document, including its fragments and operations.
-
-        `reason` is for the debug log. The new query shares the context and the `paid_calls` of this query.
-        """
-        log_workaround(document, reason, self.context.connection)
-        derived = StagedQuery(QueryDocument(document), self.operation_name, self.context)
-        derived.paid_calls = self.paid_calls
-        return derived
-
-
-@dataclass(frozen=True, slots=True)
-class _PlainDocument:
-    """A document that the client generated. It has no variables or named fragments, so it needs no normalizing."""
-
-    document: DocumentNode
-
-    def ast(self) -> DocumentNode:
-        return self.document
-
-    def build(self) -> str:
-        return print_node(self.document)
 
 
 def answer_to(query: StagedQuery) -> StageFlow[JsonObject]:

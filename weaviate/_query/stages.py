@@ -1,4 +1,7 @@
-"""The ordered list of stages that every query passes through, and `QueryApi`, which runs the stages."""
+"""The ordered list of stages that every query passes through, and `QueryApi`, which runs the stages.
+
+Apart from the two stages that send a query, each stage runs `Workaround`s: on the whole query, or on each class.
+"""
 
 from __future__ import annotations
 
@@ -9,17 +12,17 @@ from weaviate._query.api_choice import choose_api
 from weaviate._query.class_request import ClassRequest
 from weaviate._query.class_stage import ForEachClass
 from weaviate._query.conditions import by_uuids, combined, with_enum_names
-from weaviate._query.default_vector import with_default_vectors
-from weaviate._query.distance_searches import with_whole_distance
-from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
+from weaviate._query.graphql_stages import AliasInFilter, ReferenceAfterModule, post
 from weaviate._query.look_ups import count_limit, uuids_of
-from weaviate._query.search_depth import with_search_depth
+from weaviate._query.search_depth import SearchDepth
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
-from weaviate._query.whole_counts import with_one_replica_if_slow
+from weaviate._query.workaround import ForWholeQuery
 from weaviate._query.workarounds.cut_counts import CountsOfShards, HybridCount, ManyGroups
+from weaviate._query.workarounds.default_vector import DefaultVector
+from weaviate._query.workarounds.distance_searches import WholeDistance
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
-from weaviate._query.workarounds.living_objects import LivingObjects, with_expiry_warning
+from weaviate._query.workarounds.living_objects import LivingObjects, ShownExpiry
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
@@ -33,11 +36,11 @@ from weaviate._query.workarounds.vector_searches import (
     HybridAggregate,
     OpenDistance,
 )
+from weaviate._query.workarounds.whole_counts import CountOfAllReplicas
 from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateGraphQLError
-from weaviate.gql.document import field_node
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetQuery
 from weaviate.search.known_names import KnownNames
@@ -89,19 +92,20 @@ FOR_EACH_CLASS = ForEachClass(
 )
 
 STAGES: tuple[Stage, ...] = (
-    with_search_depth,
+    ForWholeQuery(SearchDepth),  # first, so that the workarounds for filters apply to both of its requests
     FOR_EACH_CLASS,
-    with_default_vectors,
-    with_one_replica_if_slow,
+    ForWholeQuery(DefaultVector),
+    ForWholeQuery(CountOfAllReplicas),
     choose_api,  # answers by search messages, or passes the query on to GraphQL
-    with_whole_distance,
-    with_classes_for_aliases,
-    with_modules_last,
+    ForWholeQuery(WholeDistance),
+    ForWholeQuery(AliasInFilter),
+    ForWholeQuery(ReferenceAfterModule),
     post,
 )
 
-STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (with_search_depth, FOR_EACH_CLASS, choose_api, post)
-"""The stages for `Config(repairs=False)`. `FOR_EACH_CLASS` then skips the workarounds that are optional."""
+_WITHOUT_REPAIRS = [each for each in STAGES if not (isinstance(each, ForWholeQuery) and each.workaround.is_optional)]
+_AFTER_CLASSES = STAGES[STAGES.index(FOR_EACH_CLASS) + 1 :]
+_WITH_LOCAL_EXPIRY: tuple[Stage, ...] = (ForWholeQuery(ShownExpiry), *STAGES)
 
 
 class RightFilter(NamedTuple):
@@ -137,30 +141,21 @@ class QueryApi:
         names = KnownNames(connection.apis, catalog, only_if_needed=not connection.repairs)
         return QueryContext(connection, catalog, names)
 
-    @property
-    def _stages(self) -> tuple[Stage, ...]:
-        return STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
-
-    @property
-    def _stages_after_workarounds(self) -> tuple[Stage, ...]:
-        return self._stages[self._stages.index(FOR_EACH_CLASS) + 1 :]
-
     def __getstate__(self) -> dict[str, object]:
         return {"_connection": self._connection}
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query through all stages, and return the GraphQL response: `{"data": ..., "errors": [...]}`."""
-        stages = STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
-        if self._connection.apis.local_time is not None and stages is STAGES:
-            stages = (with_expiry_warning, *stages)
-        return run_stages(stages, StagedQuery(query, operation_name, self._context))
+        stages = STAGES if self._connection.apis.local_time is None else _WITH_LOCAL_EXPIRY
+        staged = StagedQuery(query, operation_name, self._context)
+        return run_stages(stages if self._connection.repairs else _WITHOUT_REPAIRS, staged)
 
     # Filters for jobs. `where` must be validated, and have the keys of GraphQL. If no workaround changes the filter,
     # the result holds the same dict.
 
     def read_filter(self, name: str, tenant: str | None, where: JsonObject) -> Flow[RightFilter]:
         """Apply the workarounds to the filter of an iteration or an export of the class `name`."""
-        return self._rewrite_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
+        return self._rewrite_filter(ClassRequest(name, name, {"where": where, "tenant": tenant}, None, kind="Read"))
 
     def write_filter(
         self,
@@ -182,7 +177,8 @@ class QueryApi:
         if among is not None:
             where = combined("And", where, by_uuids(among))
         arguments = {"where": where, "tenant": tenant}
-        return self._rewrite_filter(ClassRequest("Write", field_node(name), arguments, among=among, checks_texts=warns))
+        request = ClassRequest(name, name, arguments, None, kind="Write", among=among, checks_texts=warns)
+        return self._rewrite_filter(request)
 
     def _rewrite_filter(self, request: ClassRequest) -> Flow[RightFilter]:
         if not FOR_EACH_CLASS.applies_to_filter(request.kind, request.where, self._connection):
@@ -190,7 +186,7 @@ class QueryApi:
         # Lookups get the connection and the catalog from a query, so an empty query stands in.
         no_query = StagedQuery(QueryText(""), None, self._context)
         flow = FOR_EACH_CLASS.rewrite_filter(no_query, request.changed(where=with_enum_names(request.where)))
-        rewritten, warning = yield from answered_by(self._stages_after_workarounds, flow)
+        rewritten, warning = yield from answered_by(_AFTER_CLASSES, flow)
         where = rewritten.where if rewritten.reasons else request.where
         return RightFilter(where, rewritten.is_provisional, warning)
 
@@ -257,7 +253,7 @@ class QueryApi:
         if tenant is not None:
             query = query.with_tenant(tenant)
         staged = StagedQuery(query, None, self._context)
-        stages = self._stages_after_workarounds if as_written else self._stages
+        stages = _AFTER_CLASSES if as_written else STAGES
         answer = yield from run_stages(stages, staged)
         if answer.get("errors") or not answer.get("data"):
             raise WeaviateGraphQLError(answer.get("errors") or [{"message": "no data"}], answer.get("data"))

@@ -17,7 +17,8 @@ import orjson
 from graphql import GraphQLError
 
 from weaviate._query.api_choice import answer_by_messages
-from weaviate._query.search_depth import answer_with_depth
+from weaviate._query.class_request import merged_roots
+from weaviate._query.search_depth import answer_with_depth, depth_searches
 from weaviate._query.staged_query import INVALID_QUERY
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
@@ -42,7 +43,7 @@ from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.fields import SelectedField, document_of, selected_fields
+from weaviate.search.fields import SelectedField, document_of
 from weaviate.search.known_names import KnownNames
 from weaviate.types import is_list, is_object
 
@@ -52,6 +53,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, Steps
     from weaviate.connect.transport import AsyncTransport, Transport
     from weaviate.gql.execute import QueryLike
+    from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
 
@@ -130,10 +132,11 @@ class _Query:
             return answer_by_messages(QueryDocument(document_of(roots)), names)
 
         try:
-            roots = selected_fields(query.ast(), self.variables, self.operation_name).of_any().fields
+            roots, classes = merged_roots(query.ast(), self.variables, self.operation_name)
         except INVALID_QUERY:
             return None  # `answer_by_messages` reports the error
-        return cast("Flow[JsonObject] | None", answer_with_depth(roots, ask))
+        searches = depth_searches(classes)
+        return cast("Flow[JsonObject]", answer_with_depth(roots, searches, ask)) if searches else None
 
 
 class Gateway:

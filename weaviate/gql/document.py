@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import fields, is_dataclass
 from functools import cached_property, lru_cache
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 import orjson
@@ -334,9 +335,7 @@ def _print_vector(node: VectorValueNode) -> str:
     return _print_list(node) if node.vector is None else orjson.dumps(node.vector, default=float).decode()
 
 
-def _print_literal(node: Any) -> str:
-    value: str = node.value
-    return value
+_print_literal = attrgetter("value")
 
 
 class _Printers(dict[type[Node], "Callable[[Any], str]"]):

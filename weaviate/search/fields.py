@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 
 from graphql import (
@@ -60,8 +61,14 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
+_MAX_DIGITS = 400
+"""`int()` raises ValueError for very long numbers. They are converted with `float()`, which gives infinity."""
+
 _MAX_FRAGMENT_FIELDS = 10_000
 """The maximum number of fields that fragments may add to a document. Nested fragments can double it at each level."""
+
+FRAGMENT = "... on "
+"""The start of the name of an inline fragment that `written_fields` has left in its place. Its class follows."""
 
 
 class EnumName(str):
@@ -73,6 +80,8 @@ class EnumName(str):
 @dataclass(frozen=True, slots=True)
 class Selection:
     """The fields that a query selects from one object, sorted by key, which is the order in the server's answers.
+
+    Only `written_fields` and the stages that change a query keep another order.
 
     `by_class` maps a class name to the selection of its fragment, such as `... on Author { name }`.
     """
@@ -107,9 +116,9 @@ class Selection:
         return sum(1 if item.selection is None else 1 + item.selection.size() for item in self.every_field())
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class SelectedField:
-    """A field that a GraphQL query selects.
+    """A field that a GraphQL query selects. Fields are shared, so change only a copy.
 
     `key` is the key of the field in the answer: its alias if it has one, or else its name. `selection` is None for a
     field without subfields. `tables` describes the gRPC messages that the field is translated to.
@@ -117,14 +126,44 @@ class SelectedField:
 
     name: str
     key: str
-    arguments: Mapping[str, Any]
+    arguments: JsonObject
     selection: Selection | None
     tables: MessageTables = INSTALLED
+    written: SelectionNode | None = field(default=None, init=False, compare=False)
+    """The node that `written_fields` has read. A copy has none, so only a changed field is written anew."""
 
     @property
     def fields(self) -> tuple[SelectedField, ...]:
         """The direct subfields of this field, including the subfields in fragments for any class."""
-        return () if self.selection is None else self.selection.of_any().fields
+        if self.selection is None:
+            return ()
+        return self.selection.of_any().fields if self.selection.by_class else self.selection.fields
+
+    def with_fields(self, fields: Iterable[SelectedField]) -> Self:
+        """Return a copy that selects `fields` instead of its own. Its arguments stay as they were written."""
+        chosen = tuple(fields)
+        copy = replace(self, selection=Selection(chosen) if chosen else None)
+        if isinstance(self.written, FieldNode):
+            copy.written = copy._new_node(self.written.arguments or ())
+        return copy
+
+    def node(self) -> SelectionNode:
+        """Return the GraphQL syntax node for this field, with its alias, arguments and subfields."""
+        if self.written is not None:
+            return self.written
+        if self.name.startswith(FRAGMENT):
+            return fragment_node(self.name.removeprefix(FRAGMENT), [each.node() for each in self.fields])
+        given = self.arguments.items()
+        return self._new_node([argument_node(name, value_node(value)) for name, value in given if value is not None])
+
+    def _new_node(self, arguments: Sequence[ArgumentNode]) -> FieldNode:
+        nodes = None if self.selection is None else _selection_nodes(self.selection)
+        return field_node(self.name, nodes, arguments=arguments, alias=None if self.key == self.name else self.key)
+
+
+def new_field(name: str, *fields: SelectedField, key: str | None = None) -> SelectedField:
+    """Return a field without arguments that selects `fields`."""
+    return SelectedField(name, key or name, {}, Selection(fields) if fields else None)
 
 
 def select(fields: Iterable[SelectedField], type_name: str, value_of: Callable[[SelectedField], Any]) -> JsonObject:
@@ -188,21 +227,49 @@ def selected_fields(
     return _SelectionReader(fragments, {**values, **variables}, tables).selection(operation.selection_set)
 
 
+def written_fields(nodes: Iterable[SelectionNode], names: set[str]) -> tuple[SelectedField, ...]:
+    """Convert nodes that have no variables or named fragments, and add the names of their fields to `names`.
+
+    Unlike `selected_fields`, keep the order, the duplicates and the inline fragments. An answer can depend on them.
+    """
+    fields: list[SelectedField] = []
+    for node in nodes:
+        if isinstance(node, FieldNode):
+            names.add(name := node.name.value)
+            if not (node.selection_set or node.alias or node.arguments or node.directives):
+                fields.append(_plain_field(name))
+                continue
+            key = node.alias.value if node.alias else name
+            found = SelectedField(name, key, entries(node.arguments, {}) if node.arguments else {}, None)
+        elif isinstance(node, InlineFragmentNode):
+            condition = getattr(node.type_condition, "name", None)  # graphql-core 3.3 does not say that it may be None
+            found = new_field(FRAGMENT + (condition.value if condition else ""))
+        else:
+            raise QueryValueError("the query uses a fragment that is not defined")
+        if node.selection_set:
+            found.selection = Selection(written_fields(node.selection_set.selections, names))
+        found.written = node
+        fields.append(found)
+    return tuple(fields)
+
+
+@lru_cache(maxsize=4096)
+def _plain_field(name: str) -> SelectedField:
+    found = new_field(name)
+    found.written = field_node(name)
+    return found
+
+
 def document_of(roots: Iterable[SelectedField]) -> DocumentNode:
     """Build a GraphQL document that selects these root fields. This is the reverse of `selected_fields`."""
-    return query_document(*map(node_of, roots))
-
-
-def node_of(item: SelectedField) -> FieldNode:
-    """Build the GraphQL syntax node for a field, with its alias, arguments and subfields."""
-    arguments = [argument_node(name, value_node(value)) for name, value in item.arguments.items() if value is not None]
-    selections = None if item.selection is None else _selection_nodes(item.selection)
-    return field_node(item.name, selections, arguments=arguments, alias=None if item.key == item.name else item.key)
+    return query_document(*cast("list[FieldNode]", [root.node() for root in roots]))
 
 
 def _selection_nodes(selection: Selection) -> list[SelectionNode]:
-    fragments = [fragment_node(name, _selection_nodes(inner)) for name, inner in selection.by_class.items()]
-    return [*map(node_of, selection.fields), *fragments]
+    nodes = [each.written or each.node() for each in selection.fields]
+    for name, inner in selection.by_class.items():
+        nodes.append(fragment_node(name, _selection_nodes(inner)))
+    return nodes
 
 
 def value_node(value: Any) -> ValueNode:
@@ -293,7 +360,22 @@ def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[
 
     Raises `QueryValueError` if a name occurs twice, or if a variable has no value.
     """
-    values = {item.name.value: _literal(item.value, variables) for item in nodes}
+    values: JsonObject = {}
+    for item in nodes:
+        name, node = item.name.value, item.value
+        # Every query is read, so the most common values skip the call of `_literal`.
+        if type(node) is StringValueNode:
+            values[name] = node.value
+        elif type(node) is EnumValueNode:
+            values[name] = EnumName(node.value)
+        elif type(node) is IntValueNode and len(node.value) < _MAX_DIGITS:
+            values[name] = int(node.value)
+        elif type(node) is VectorValueNode and node.vector is not None:
+            values[name] = node.vector
+        elif type(node) is ObjectValueNode:
+            values[name] = entries(node.fields, variables)
+        else:
+            values[name] = _literal(node, variables)
     if len(values) < len(nodes):
         ((name, _),) = Counter(item.name.value for item in nodes).most_common(1)
         raise QueryValueError(f"{name} is given twice: remove one")
@@ -302,14 +384,15 @@ def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[
 
 def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
     """Convert a GraphQL value node to a plain Python value. A variable is replaced by its value."""
-    # `int()` raises ValueError for very long numbers. They are converted with `float()` below, which gives infinity.
-    if isinstance(node, IntValueNode) and len(node.value) < 400:
+    if isinstance(node, IntValueNode) and len(node.value) < _MAX_DIGITS:
         return int(node.value)
     if isinstance(node, ObjectValueNode):
         return entries(node.fields, variables)
     if isinstance(node, ListValueNode):
         vector = node.vector if isinstance(node, VectorValueNode) else None
-        return [_literal(item, variables) for item in node.values] if vector is None else vector
+        if vector is not None:
+            return vector
+        return [item.value if type(item) is StringValueNode else _literal(item, variables) for item in node.values]
     if isinstance(node, (StringValueNode, BooleanValueNode)):
         return node.value
     if isinstance(node, EnumValueNode):

@@ -1,1 +1,1 @@
-"""The workarounds for the query of one class. `weaviate._query.stages` lists them in their order."""
+"""The workarounds for server bugs. `weaviate._query.stages` lists them in their order."""

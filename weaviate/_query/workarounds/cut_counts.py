@@ -9,12 +9,11 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import section
-from weaviate._query.class_request import Workaround, rows_of
-from weaviate.gql.document import fields_of, key_of
-from weaviate.search.fields import entries
+from weaviate._query.workaround import Workaround, rows_of
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
+    from weaviate._query.workaround import WorkaroundFlow
 
 
 class HybridCount(Workaround):
@@ -107,15 +106,10 @@ def _top_occurrences(request: ClassRequest) -> list[tuple[str, str, int]]:
     If a property has several of these fields, each gets the highest limit, because the server computes one list for all
     of them.
     """
-    places = [
-        (parent, each)
-        for parent in fields_of(request.given)
-        for each in fields_of(parent)
-        if each.name.value == "topOccurrences"
-    ]
+    places = request.nested({"topOccurrences"})
     limits: dict[str, int] = {}
     for parent, each in places:
-        given = entries(each.arguments or (), {}).get("limit")
+        given = each.arguments.get("limit")
         limit = given if type(given) is int else server_faults.DEFAULT_OCCURRENCES
-        limits[parent.name.value] = max(limit, limits.get(parent.name.value, 0))
-    return [(key_of(parent), key_of(each), limits[parent.name.value]) for parent, each in places]
+        limits[parent.name] = max(limit, limits.get(parent.name, 0))
+    return [(parent.key, each.key, limits[parent.name]) for parent, each in places]

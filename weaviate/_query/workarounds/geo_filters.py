@@ -5,15 +5,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.geo_gaps import GeoGaps, is_inside, place_of
 from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 

@@ -8,15 +8,16 @@ from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.hints import did_you_mean
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
-from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import look_up_class
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import QueryValueError, ServerTooOldError
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
@@ -31,7 +32,6 @@ class KeywordAggregate(Workaround):
     """
 
     name = "an aggregate by keywords"
-    fault = None
     kinds = frozenset({"Aggregate"})
     triggers = frozenset({"bm25"})
     is_optional = False

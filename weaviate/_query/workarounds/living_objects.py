@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import references_of
-from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.class_stage import request_of
+from weaviate._query.class_stage import check_request
 from weaviate._query.conditions import (
     by_uuids,
     combined,
@@ -20,16 +19,16 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import UUID, uuids_of
-from weaviate._query.query_nodes import calls_models
-from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate._query.staged_query import INVALID_QUERY, StagedQuery, answer_to
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.hidden_expiry import Expiry, current_expiry
-from weaviate.gql.document import fields_of
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
-    from weaviate._query.staged_query import StagedQuery, StageFlow
-    from weaviate.types import JsonObject
+    from weaviate._query.class_request import ClassRequest
+    from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
 _OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"nearObject", "nearVector"}
@@ -79,7 +78,7 @@ class LivingObjects(Workaround):
     def _get_all(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
         """Answer a `Get` without a filter. A filter would slow down a vector search, and change the order of a list."""
         rows = None
-        is_first_page = request.arguments.keys() <= _OF_FIRST_PAGES and not calls_models(request.given)
+        is_first_page = request.arguments.keys() <= _OF_FIRST_PAGES and not request.calls_models
         if is_first_page and request.limit and not self.server.is_retry:
             spare = request.selecting(expiry.dates).changed(limit=request.limit * 3 // 2 + 2)
             if len(rows := (yield from rows_of(spare))) >= request.limit:
@@ -107,7 +106,7 @@ class LivingObjects(Workaround):
 
     def _aggregate_all(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
         """Answer an aggregate of a whole class. With a filter, the server would read every living object."""
-        names = {each.name.value for each in fields_of(request.given)} - {"__typename"}
+        names = {each.name for each in request.fields} - {"__typename"}
         if names == {"meta"} and "groupBy" not in request.arguments:
             rows = yield from rows_of(request)
             expired = yield from self.server.count(_expired(expiry))
@@ -130,7 +129,7 @@ class LivingObjects(Workaround):
         found = request.offset + len(rows)
         may_be_short = not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS)
         search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
-        if not (may_be_short and search) or calls_models(request.given):
+        if not (may_be_short and search) or request.calls_models:
             return rows
         within = yield from self.server.count(request.where, **search, objectLimit=MOST_RESULTS)
         if within <= found:
@@ -139,17 +138,20 @@ class LivingObjects(Workaround):
         return (yield from rows_of(request.changed(limit=most - request.offset)))
 
 
-def with_expiry_warning(query: StagedQuery) -> StageFlow[JsonObject]:
+class ShownExpiry(Workaround[StagedQuery, JsonObject]):
     """Warn in local mode if a server would answer a query with expired objects, once there are any."""
-    with suppress(*INVALID_QUERY):
-        for root, node in query.classes():
-            if root.name.value in LivingObjects.kinds:
-                request = request_of(query, root, node)
-                expiry = yield from current_expiry(query.context.connection, request.class_name, {})
+
+    name = "expired objects in local mode"
+
+    def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
+        with suppress(*INVALID_QUERY):
+            for request in [each for _, each in query.classes() if each.kind in LivingObjects.kinds]:
+                check_request(query, request)
+                expiry = yield from current_expiry(self.server.connection, request.class_name, {})
                 has_rule = request.declared is not None or _reads_class_anyway(request)
                 if expiry and not has_rule and expiry.start not in map(property_of, conditions(request.where)):
-                    expiry.warn_if_shown(request.kind, request.arguments, {each.name.value for each in fields_of(node)})
-    return (yield from answer_to(query))
+                    expiry.warn_if_shown(request.kind, request.arguments, {each.name for each in request.fields})
+        return (yield from answer_to(query))
 
 
 def _reads_class_anyway(request: ClassRequest) -> bool:

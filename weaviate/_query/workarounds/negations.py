@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import properties_by_name
-from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
+from weaviate._query.class_request import ALL_KINDS
 from weaviate._query.conditions import (
     METADATA,
     NEGATIONS,
@@ -23,14 +23,16 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import UUID, uuids_of
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 
@@ -76,10 +78,6 @@ class CountByUuids(Workaround):
     def applies(self, request: ClassRequest) -> bool:
         uses_uuids = _may_be_negative(request.where) or "WithinGeoRange" in operators_in(request.where)
         return uses_uuids and bool(_count_keys(request))
-
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        server_faults.COUNT_BY_UUIDS.warn(request.class_name)
-        return rows_of(request)
 
 
 class NegatedCount(Workaround):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_filter, properties_by_name
-from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
+from weaviate._query.class_request import ALL_KINDS
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     by_uuids,
@@ -23,16 +23,17 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
-from weaviate._query.query_nodes import calls_models, with_selections
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.error_texts import sorts_by_empty_list
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Sequence
 
-    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 _SAMPLE = 100
@@ -111,7 +112,7 @@ def _checkable(request: ClassRequest) -> list[JsonObject]:
     return [] for a query with groups, and for any request other than `Get`.
     """
     has_groups = not request.arguments.keys().isdisjoint({"group", "groupBy"})
-    if request.kind != "Get" or has_groups or calls_models(request.given):
+    if request.kind != "Get" or has_groups or request.calls_models:
         return []
     required = [*required_filters(request.where)]
     return [clause for clause, _ in null_conditions(request) if any(clause is each for each in required)]
@@ -124,7 +125,7 @@ def _is_shifted(page: ClassRequest, checked: Sequence[JsonObject]) -> Generator[
     """
     if not page.offset:
         return False
-    before = replace(page, given=with_selections(page.given, []), hidden=()).changed(offset=0, limit=page.offset)
+    before = replace(page, selection=None, hidden=()).changed(offset=0, limit=page.offset)
     before = before.selecting(property_of(clause) or "" for clause in checked)
     rows = yield before
     return len(_matching(rows, before, checked)) < len(rows)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
     RANGES,
@@ -21,13 +20,15 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import FEW
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, bound_of_page
 from weaviate._query.workarounds.sorts import may_have_shards
 from weaviate.search.fields import EnumName
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 _SAMPLE = 400

@@ -9,29 +9,26 @@ import orjson
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference, properties_by_name, section
-from weaviate._query.class_request import HIDDEN, Workaround, rows_of
-from weaviate._query.conditions import by_uuids, listed
-from weaviate._query.distance_searches import UUID, selecting
-from weaviate._query.look_ups import LookUpError
-from weaviate._query.query_nodes import calls_models, with_selections
+from weaviate._query.class_request import ADDITIONAL, HIDDEN, OWN_UUID
+from weaviate._query.conditions import listed
+from weaviate._query.look_ups import LookUpError, parsed_fields
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate.exceptions import QueryValueError
-from weaviate.gql.document import query_document, selections
 from weaviate.gql.searches import SCORED_SEARCHES
-from weaviate.gql.selection import parse_selection
-from weaviate.search.fields import SelectedField, Selection, merged, node_of, select, select_from, selected_fields
+from weaviate.search.fields import SelectedField, select, select_from
 from weaviate.search.rows import GROUP_FIELDS
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
 
-_ADDITIONAL = SelectedField("_additional", "_additional", {}, None)
 _STORED_AS_STRINGS = frozenset({"blob", "blobHash", "date", "string", "text", "uuid"})
 _SCALARS = frozenset({"boolean", "int", "number"})
 _GROUP_NAMES = {
@@ -125,9 +122,8 @@ class KeywordGroups(Workaround):
     def _no_groups(self, request: ClassRequest, definition: JsonObject, name: str) -> WorkaroundFlow:
         """Warn and return no groups. A free request is sent, so that a wrong name, tenant or key still fails."""
         unknown = "" if name in properties_by_name(definition) else name
-        free = with_selections(request.given, parse_selection(f"{unknown} _additional {{ id }}"))
-        scope = {key: value for key, value in request.arguments.items() if key == "tenant"}
-        yield from rows_of(replace(request, given=free, arguments=scope | {"limit": 1}))
+        free = parsed_fields(f"{unknown} _additional {{ id }}")
+        yield from rows_of(request.with_fields(free).keeping("tenant").changed(limit=1))
         server_faults.KEYWORD_GROUPS.warn(name)
         return []
 
@@ -137,8 +133,7 @@ class KeywordGroups(Workaround):
         A search whose text the server must embed is not repeated. It has results if any object matches its filter.
         """
         # A lower limit than that of the search could leave only expired objects, which the server hides.
-        kept = {"limit", "where", *(() if request.embeds else request.searches)}
-        arguments = {key: value for key, value in request.arguments.items() if key in kept}
+        arguments = request.keeping("limit", "where", *(() if request.embeds else request.searches)).arguments
         return bool((yield from self.server.rows("_additional { id }", **arguments)))
 
     def _ungrouped_results(self, request: ClassRequest, property_: JsonObject) -> WorkaroundFlow:
@@ -150,10 +145,9 @@ class KeywordGroups(Workaround):
             yield from self.server.check_permission(selection)  # the plain request does not read the targets
         definition = yield from self.server.definition()
         # Unknown names are sent too, so that they fail as they do in any other query.
-        unknown = _unknown_fields(_class_field(request), definition)
-        nodes = [*parse_selection(f"{selection} _additional {{ id }}"), *map(node_of, unknown)]
-        search = with_selections(request.given, nodes)
-        results = yield from rows_of(replace(request, given=search).changed(groupBy=None))
+        unknown = _unknown_fields(request.merged(), definition)
+        fields = parsed_fields(f"{selection} _additional {{ id }}")
+        results = yield from rows_of(request.with_fields([*fields, *unknown]).changed(groupBy=None))
         if property_["dataType"][0] in {"int", "int[]"} and not self.server.connection.apis.has_search_messages:
             values = [value for row in results for value in listed(row.get(name))]
             if None in values or (results and not values and property_["dataType"] == ["int"]):
@@ -172,12 +166,10 @@ class KeywordGroups(Workaround):
         rows = _GroupRows(request, name)
         wanted = [*dict.fromkeys(uuid for each in uuids.values() for uuid in each)]
         if wanted and (query := rows.hits_query()) is not None:
-            scope = {key: value for key, value in request.arguments.items() if key in {"consistencyLevel", "tenant"}}
-            arguments = {**scope, "where": by_uuids(wanted), "limit": len(wanted)}
-            objects = yield from rows_of(replace(request, given=node_of(query), arguments=arguments))
-            found = {row[_ADDITIONAL.key][UUID.key]: row for row in objects}
+            objects = yield from rows_of(query.for_uuids(wanted))
+            found = {row[ADDITIONAL.key][OWN_UUID.key]: row for row in objects}
         else:
-            found = {uuid: {_ADDITIONAL.key: {UUID.key: uuid}} for uuid in wanted}
+            found = {uuid: {ADDITIONAL.key: {OWN_UUID.key: uuid}} for uuid in wanted}
         # An object that was deleted between the two requests is left out.
         hits = {value: [found[uuid] for uuid in each if uuid in found] for value, each in uuids.items()}
         return rows.of([(value, each) for value, each in hits.items() if each])
@@ -186,44 +178,38 @@ class KeywordGroups(Workaround):
 def _can_group(request: ClassRequest, property_: JsonObject) -> bool:
     """Return True if the server can't form the groups of a request, but the client can."""
     has_plain_values = is_reference(property_) or property_["dataType"][0].removesuffix("[]") in _SCALARS
-    return has_plain_values and not calls_models(request.given)
+    return has_plain_values and not request.calls_models
 
 
 def _pays_for_no_groups(request: ClassRequest, definition: JsonObject, name: str) -> bool:
     """Return True if a request calls a model, although neither the server nor the client can form its groups."""
     property_ = properties_by_name(definition).get(name)
     has_groups = property_ is not None and (is_grouped_by_server(property_) or _can_group(request, property_))
-    return bool(definition) and not has_groups and (request.embeds or calls_models(request.given))
+    return bool(definition) and not has_groups and (request.embeds or request.calls_models)
 
 
 def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
     """Return a request whose rows also select the properties and the vector that its hits select."""
-    properties, vectors = _fields_of_hits(_class_field(request))
+    properties, vectors = _fields_of_hits(request.merged())
     wanted = [field for field in properties if field.selection or not request.key_of(field.name)]
     if vectors:
-        wanted.append(selecting(_ADDITIONAL, vectors))
+        wanted.append(ADDITIONAL.with_fields(vectors))
     if not wanted:
         return request
     # The server follows only the first selection of a cross-reference. So the fields of the hits come first.
     try:
-        hidden = merged([Selection(tuple(replace(field, key=HIDDEN + field.name) for field in wanted))])
+        hidden = request.with_fields(replace(field, key=HIDDEN + field.name) for field in wanted).merged()
     except QueryValueError as error:
         raise LookUpError(str(error)) from None
-    nodes = [*map(node_of, hidden.fields), *selections(request.given)]
-    return replace(request, given=with_selections(request.given, nodes))
+    return request.with_fields([*hidden.fields, *request.fields])
 
 
 def _unknown_fields(query: SelectedField, definition: JsonObject) -> list[SelectedField]:
     """Return the selected fields that don't exist, such as a misspelled property."""
     known = {*properties_by_name(definition), "__typename"}
     if all(field.name in names for path, names in _GROUP_NAMES.items() for field in _below(query.fields, *path)):
-        known.add(_ADDITIONAL.name)
+        known.add(ADDITIONAL.name)
     return [field for field in query.fields if field.name not in known]
-
-
-def _class_field(request: ClassRequest) -> SelectedField:
-    (query,) = selected_fields(query_document(request.given), {}, None).fields
-    return query
 
 
 def _fields_of_hits(query: SelectedField) -> tuple[list[SelectedField], list[SelectedField]]:
@@ -252,16 +238,16 @@ class _GroupRows:
     """Builds the rows of a grouped search with the fields that a request selects. `name` is the grouping property."""
 
     def __init__(self, request: ClassRequest, name: str) -> None:
-        self._query = replace(_class_field(request), arguments={})
+        self._query = request.merged()
         self._name = name
         self._type = f"{request.class_name}AdditionalGroup"
 
-    def hits_query(self) -> SelectedField | None:
-        """Return the query that reads the hits, without arguments, or None if they select only what is known."""
+    def hits_query(self) -> ClassRequest | None:
+        """Return the search with the selection of the hits, or None if they select only what is known."""
         properties, vectors = _fields_of_hits(self._query)
         if not properties and not vectors:
             return None
-        return selecting(self._query, [*properties, selecting(_ADDITIONAL, [UUID, *vectors])])
+        return self._query.with_fields([*properties, ADDITIONAL.with_fields([OWN_UUID, *vectors])])
 
     def of(self, groups: Sequence[tuple[str, Rows]]) -> Rows:
         """Return one row for each group, which is a pair of its name and its hits."""
@@ -286,8 +272,8 @@ class _GroupRows:
         return select(self._query.fields, self._query.name, row_value)
 
     def _hit(self, found: JsonObject, hits: SelectedField) -> JsonObject:
-        additional = found[_ADDITIONAL.key]
-        known = {"id": additional[UUID.key], "distance": 0}
+        additional = found[ADDITIONAL.key]
+        known = {"id": additional[OWN_UUID.key], "distance": 0}
 
         def additional_value(field: SelectedField) -> Any:
             return known[field.name] if field.name in known else additional.get(field.key)

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.workaround import Workaround
 from weaviate.search.thresholds import asks_for_all
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
 
 
 class AutocutPage(Workaround):
@@ -31,10 +31,6 @@ class AutocutPage(Workaround):
     def applies(self, request: ClassRequest) -> bool:
         return request.arguments.get("autocut", 0) > 0 and _is_later_page(request)
 
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        server_faults.AUTOCUT_PAGE.warn(request.class_name)
-        return rows_of(request)
-
 
 class GroupPage(Workaround):
     """Warn of a search with groups and an offset.
@@ -53,10 +49,6 @@ class GroupPage(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         return "groupBy" in request.arguments and _is_later_page(request)
-
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        server_faults.GROUP_PAGE.warn(request.class_name)
-        return rows_of(request)
 
 
 def _is_later_page(request: ClassRequest) -> bool:

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import stored_date
-from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
     combined,
@@ -22,13 +21,14 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import LookUpError
-from weaviate._query.query_nodes import calls_models
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_after
 from weaviate.search.thresholds import DEFAULT_LIMIT
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 _SORT = frozenset({"sort"})
@@ -277,7 +277,7 @@ class SortOfShards(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         # A grouped task passes all selected properties to the model, so add a property only if there are several
         # shards.
-        if not calls_models(request.given) or (yield from self.server.has_several_shards()):
+        if not request.calls_models or (yield from self.server.has_several_shards()):
             selectable = yield from self.server.selectable(_unselected_keys(request))
             request = request.selecting(selectable)
         return (yield from rows_of(request))

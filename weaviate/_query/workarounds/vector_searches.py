@@ -8,16 +8,18 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import rescore_limit, section
-from weaviate._query.class_request import HIDDEN, Workaround, rows_of
+from weaviate._query.class_request import HIDDEN
 from weaviate._query.look_ups import LookUpError
 from weaviate._query.short_rankings import FEWEST_CAPPED, searched_vectors, warn_if_capped
-from weaviate.gql.document import field_node
+from weaviate._query.workaround import Workaround, rows_of
+from weaviate.search.fields import new_field
 from weaviate.search.thresholds import MOST_RESULTS, asks_for_all, has_threshold
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 _COUNT = f"{HIDDEN}count"
@@ -42,10 +44,6 @@ class BoostThreshold(Workaround):
         is_remote = not self.server.connection.is_in_process
         return is_remote and "boost" in request.arguments and has_threshold(request.arguments)
 
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        server_faults.BOOST_THRESHOLD.warn()
-        return rows_of(request)
-
 
 class HybridAggregate(Workaround):
     """Warn about a hybrid aggregate that has a filter or names the properties to search.
@@ -57,7 +55,6 @@ class HybridAggregate(Workaround):
     """
 
     name = "a hybrid aggregate"
-    fault = None
     kinds = frozenset({"Aggregate"})
     triggers = frozenset({"hybrid"})
     is_optional = False
@@ -101,7 +98,7 @@ class OpenDistance(Workaround):
         vectors = searched_vectors(request.arguments, definition)
         if vectors and all(vector.get("vectorIndexType") == "hnsw" for vector in vectors):
             return (yield from rows_of(request))
-        count_field = field_node("meta", [field_node("count")], alias=_COUNT)
+        count_field = new_field("meta", new_field("count"), key=_COUNT)
         counted = replace(request, hidden=(*request.hidden, count_field))
         limited = counted.changed(objectLimit=MOST_RESULTS)
         rows = yield from rows_of(limited)

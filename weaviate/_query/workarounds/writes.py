@@ -13,7 +13,6 @@ from weaviate._core import server_faults
 from weaviate._core.arguments import get_valid_uuid, is_uuid
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.uuids import uuid_spellings
-from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     COMPARISONS,
     FIRST_WITH_NOT,
@@ -31,13 +30,15 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.class_request import ClassRequest
     from weaviate._query.exact_texts import TextCondition
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 

@@ -14,7 +14,8 @@ from graphql import GraphQLError
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit
 from weaviate._core.hints import did_you_mean
-from weaviate._query.search_depth import check_depths
+from weaviate._query.class_request import merged_roots
+from weaviate._query.search_depth import depth_searches
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
@@ -103,7 +104,8 @@ class Judge:
 
 def _refusals(document: DocumentNode) -> list[str]:
     """Return the reasons why a query can't be sent. Raises the errors of the builders and of the translation."""
-    check_depths(document)
+    _, classes = merged_roots(document, {}, None)
+    depth_searches(classes)
     return [*map(str, Translation(without_depths(document)).refusals())]
 
 

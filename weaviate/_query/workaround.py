@@ -1,0 +1,101 @@
+"""`Workaround`, the base class of all workarounds, and the stage that runs one on a whole query."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeAlias, TypeVar
+
+from weaviate._query.look_ups import LookUps
+from weaviate._query.staged_query import INVALID_QUERY
+
+if TYPE_CHECKING:
+    from collections.abc import Generator
+
+    import typing_extensions
+
+    from weaviate._core.server_faults import Fault, Release
+    from weaviate._query.class_request import ClassRequest, Kind, Rows
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.connect.flow import FlowStep
+    from weaviate.types import JsonObject
+
+    Request = typing_extensions.TypeVar("Request", default=ClassRequest)
+    Answer = typing_extensions.TypeVar("Answer", default=Rows)
+else:
+    Request = TypeVar("Request")
+    Answer = TypeVar("Answer")
+
+WorkaroundFlow: TypeAlias = "Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows]"
+
+
+class Workaround(Generic[Request, Answer]):
+    """The remedy for a server bug. Its docstring gives the symptom, the remedy, the cost and a link to the source.
+
+    `run` yields requests and receives their answers. The later workarounds may change these requests further.
+
+    By default, a request is the `ClassRequest` for one class, and an answer is its rows. If a lookup then raises
+    `LookUpError`, the request is sent without this workaround, and the user gets a warning. A workaround that must see
+    errors, or decides which classes are sent together, takes the whole query: `Workaround[StagedQuery, JsonObject]`.
+    """
+
+    name: ClassVar[str]
+    """The subject of the workaround, for the log and for warnings."""
+    fault: ClassVar[Fault | None] = None
+    """The server bug, which lists the affected versions. None means that the workaround runs on all versions."""
+    kinds: ClassVar[frozenset[Kind]]
+    """The kinds of `ClassRequest` that the workaround takes."""
+    triggers: ClassVar[frozenset[str]] = frozenset()
+    """The words that make the workaround relevant: arguments, keys of a search, operators, or selected fields.
+
+    A query that has no trigger skips the workaround, which keeps it fast.
+    """
+    is_optional: ClassVar[bool] = True
+    """True if `repairs=False` turns the workaround off. False for most warnings, and for required rewrites."""
+
+    def __init__(self, server: LookUps) -> None:
+        self.server = server
+
+    @classmethod
+    def is_enabled(cls, release: Release, *, repairs: bool) -> bool:
+        """Return True if the workaround runs for a server version and a value of `Config.repairs`."""
+        return (repairs or not cls.is_optional) and (cls.fault is None or cls.fault.is_in(release))
+
+    def applies(self, _request: Request, /) -> bool:
+        """Return True if the server bug may affect a request. This check sends nothing to the server."""
+        return True
+
+    def run(self, request: Request, /) -> Generator[FlowStep | StagedQuery | Request, Any, Answer]:
+        """Yield the requests that avoid the server bug, and return the correct answer to `request`.
+
+        The default is for a bug without a remedy. It warns of `fault`, and sends the request unchanged.
+        """
+        if self.fault is not None:
+            self.fault.warn(self.server.class_name)
+        answer: Answer = yield request
+        return answer
+
+
+class ForWholeQuery:
+    """A stage that runs a workaround on the whole query. A workaround without triggers sees every query."""
+
+    def __init__(self, workaround: type[Workaround[StagedQuery, JsonObject]]) -> None:
+        self.workaround = workaround
+
+    def __call__(self, query: StagedQuery) -> StageFlow[JsonObject] | None:
+        """Return the flow of the workaround, or None if the workaround does not apply."""
+        kind, connection = self.workaround, query.context.connection
+        if kind.triggers and query.words.isdisjoint(kind.triggers):
+            return None
+        if not kind.is_enabled(connection.apis.release, repairs=connection.repairs):
+            return None
+        workaround = kind(LookUps(query))
+        try:
+            applies = workaround.applies(query)
+        except INVALID_QUERY:
+            return None
+        return workaround.run(query) if applies else None
+
+
+def rows_of(request: ClassRequest) -> WorkaroundFlow:
+    """Pass a request on to the later workarounds, and return its rows."""
+    rows: Rows = yield request
+    return rows

@@ -1,0 +1,65 @@
+"""The workaround that keeps a count of all objects from waiting for a node that has stopped."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core.server_faults import COUNT_OF_ALL_REPLICAS
+from weaviate._query.look_ups import count_limit
+from weaviate._query.staged_query import StagedQuery
+from weaviate._query.workaround import Workaround
+from weaviate.connect.flow import ShortWait, SlowResponseError
+from weaviate.types import JsonObject
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest
+    from weaviate._query.staged_query import StageFlow
+
+_SECONDS_FOR_ALL_REPLICAS = 2.0
+
+_LEAST_TOTAL_SECONDS = 10.0
+"""With a shorter total timeout, a count that is merely slow could not make up for the abandoned request."""
+
+
+class CountOfAllReplicas(Workaround[StagedQuery, JsonObject]):
+    """Answer a query that only counts all objects of classes or tenants.
+
+    Symptom: such a count asks all replicas, and waits a minute for a node that has just stopped.
+    Remedy: after two seconds without a response, count again on one replica, as every other aggregate does. The plain
+    count comes first, because it gives the number of the majority while one replica lags behind.
+    Cost: none, unless the count is slow.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/replica/finder.go#L617
+    """
+
+    name = "a count that waits for a node"
+    fault = COUNT_OF_ALL_REPLICAS
+    triggers = frozenset({"Aggregate"})
+
+    def applies(self, query: StagedQuery) -> bool:
+        classes = query.classes()
+        for _, request in classes:
+            if not _counts_all_objects(request):
+                return False
+        total = self.server.connection.timeouts.total
+        return bool(classes) and (total is None or total >= _LEAST_TOTAL_SECONDS)
+
+    def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
+        yield ShortWait(_SECONDS_FOR_ALL_REPLICAS)
+        try:
+            answer: JsonObject = yield query
+        except SlowResponseError:
+            yield ShortWait(None)
+            answer = yield query.with_requests(lambda each: each.changed(limit=count_limit(None)), self.name)
+        except Exception:
+            yield ShortWait(None)
+            raise
+        else:
+            yield ShortWait(None)
+        return answer
+
+
+def _counts_all_objects(request: ClassRequest) -> bool:
+    """Return True for an aggregate that has no argument but a tenant, and selects no property."""
+    if request.kind != "Aggregate" or not request.arguments.keys() <= {"tenant"}:
+        return False
+    return {each.name for each in request.fields} - {"__typename"} == {"meta"}
