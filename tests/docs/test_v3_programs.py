@@ -1,20 +1,17 @@
 """v3 programs run unchanged, and mypy and pyright with their default settings accept them and all documented examples."""
 
-import importlib.util
-import inspect
 import json
-import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 import weaviate
-from tests.docs.test_examples import PAGES, ROOT, blocks, write_library, write_memories
+from tests.support.pages import PAGES, blocks, write_library, write_memories
+from tests.support.paths import ROOT
+from tests.support.tools import output_of
+from tests.support.v3_programs import PROGRAMS, create_classes, functions
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer
-
-PROGRAMS = sorted((ROOT / "tests" / "data" / "typing" / "v3").glob("*.py"))
 
 # Undoes --strict for one file. Options of the command would need a cache of their own.
 MYPY_DEFAULTS = """
@@ -22,36 +19,6 @@ MYPY_DEFAULTS = """
 # mypy: allow-any-generics, allow-subclassing-any, no-warn-return-any, no-warn-unused-ignores, no-strict-equality
 # mypy: no-extra-checks, disable-error-code=import-untyped
 """
-
-
-def functions(*names):
-    """Every function that takes a client, of all programs or of these."""
-    for path in [path for path in PROGRAMS if not names or path.stem in names]:
-        spec = importlib.util.spec_from_file_location(f"v3_{path.stem}", path)
-        module = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(module)
-        for name, function in inspect.getmembers(module, inspect.isfunction):
-            if "client" in inspect.signature(function).parameters:
-                yield pytest.param(function, id=f"{path.stem}-{name}")
-
-
-def create_classes(client):
-    """Create the classes that the programs expect."""
-    text = {"dataType": ["text"]}
-    client.schema.create_class({"class": "Author", "properties": [{"name": "name", **text}]})
-    client.schema.create_class(
-        {
-            "class": "Article",
-            "properties": [
-                {"name": "title", **text},
-                {"name": "body", **text},
-                {"name": "tags", "dataType": ["text[]"]},
-                {"name": "location", "dataType": ["geoCoordinates"]},
-                {"name": "hasAuthor", "dataType": ["Author"]},
-                {"name": "wordCount", "dataType": ["int"]},
-            ],
-        }
-    )
 
 
 @pytest.mark.filterwarnings("ignore:Dep002")
@@ -94,16 +61,6 @@ def folder(tmp_path_factory):
     return folder
 
 
-def check(folder, tool, *arguments):
-    """Run a type checker on the folder, as a user of the package would."""
-    command = Path(sys.executable).with_name(tool)
-    if not command.exists():
-        pytest.skip(f"{tool} is not installed next to this Python")
-    finished = subprocess.run([command, *arguments, "."], cwd=folder, capture_output=True, text=True, check=False)
-    assert finished.stdout, finished.stderr
-    return finished.stdout
-
-
 @pytest.mark.tools
 def test_mypy_accepts_every_program_and_example(folder):
     pytest.importorskip("mypy")
@@ -117,7 +74,7 @@ def test_pyright_accepts_every_program_and_example(folder):
     settings = {"typeCheckingMode": "standard", "reportUndefinedVariable": False}
     (folder / "pyrightconfig.json").write_text(json.dumps(settings))
 
-    output = check(folder, "basedpyright", "--pythonpath", sys.executable)
+    output = output_of("basedpyright", "--pythonpath", sys.executable, ".", cwd=folder)
 
     assert output.startswith("0 errors"), output
 

@@ -114,7 +114,7 @@ class Exploration:
             options.append("--expiry")
         if server.mostly_searches:
             options.append("--searches")
-        return f"python -m tests.search.explore {' '.join(options)}"
+        return f"python -m tests.programs.explore {' '.join(options)}"
 
     def _shrunk(self, verdict: Verdict, end: float) -> Verdict:
         """Leave out what the finding does not need, for as long as there is time."""
@@ -134,7 +134,7 @@ class Exploration:
         run = Run(case, self.url, self.server, only_last=True, with_local=verdict.outcome == LOCAL)
         try:
             self._finish([run])
-        except (KeyError, TypeError):  # the call names a property that the smaller class lacks
+        except (KeyError, NameError, TypeError):  # a step needs a property or a variable that the smaller case lacks
             return None
         last = run.verdicts[-1] if run.verdicts else None
         if last and last.outcome == verdict.outcome and _gist(last.text) == _gist(verdict.text):

@@ -8,16 +8,15 @@ import re
 import tomllib
 from collections import defaultdict
 from functools import cache, reduce
-from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.support.paths import ROOT
 from weaviate.cli.command_line import main as command
 from weaviate.gateway.command import main as gateway
 
-ROOT = Path(__file__).parents[2]
 HOLE = "§"
 """Stands for a value in a message."""
 
@@ -130,7 +129,7 @@ def source():
             found.path = path.relative_to(ROOT)
             found.visit(ast.parse(path.read_bytes()))
     found.members["Client"] = set(inspect.signature(weaviate.Client).parameters)
-    found.members["with_hybrid"] |= found.members["HybridOptions"]  # it takes them as `**options`
+    found.members["with_hybrid"] |= found.members["_HybridOptions"]  # it takes them as `**options`
     return found
 
 

@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
+from tests.support.stand_ins import Clock, ScriptedTransport, answer
 from tests.unit.batch.fault_server import FAULTS, LOST, FaultServer, batch_on
-from tests.unit.support import Clock, ScriptedTransport, answer
 from weaviate import ConsistencyLevel
 from weaviate.config import Retry
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateBaseError
@@ -21,11 +21,6 @@ ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 OTHER = "00000000-0000-0000-0000-00000000000a"
 BEACON = "weaviate://localhost"
 pytestmark = pytest.mark.filterwarnings("ignore:Without to_object_class_name")
-
-
-@pytest.fixture
-def server():
-    return FaultServer()
 
 
 def add(batch, count, class_name="Article"):

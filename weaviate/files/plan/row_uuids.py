@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
+from weaviate._compat.legacy_uuids import LegacyUuids
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
-from weaviate.files.plan.legacy_uuids import LegacyUuids
 from weaviate.files.plan.number_spellings import NumberSpellings
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 
@@ -95,6 +95,9 @@ class RowUuids:
         """Return the uuid of a row whose key is an empty or blank string, and add `position` to `unnumbered`.
 
         Returns None for other rows. An empty cell of a CSV or Excel file is a missing value, and not a string.
+
+        The uuid is the same in every run: that of the key "", numbered like a repeated `id`. In a column of uuids, it
+        is derived from the row's properties.
         """
         plan = self._plan
         column = plan.names.uuid
