@@ -111,7 +111,7 @@ def classes_share_a_property(client: TypedClient) -> None:
     client.query.get("Article", ["title"])
     client.query.get("Journal", ["title"])
     client.query.get("Journal", "title")
-    client.query.get("Author", ["title"])  # mistake
+    client.query.get("Author", ["title"]).do()  # mistake
 
 
 def forms_of_v3(client: TypedClient, uuid: UUID, words: list[str]) -> None:
