@@ -418,8 +418,11 @@ class Catalog:
         if len(self._entries) >= _MOST_ENTRIES:
             self._entries.clear()
         self._entries[self._own(key)] = stamp or self.apis.stamp(), value
-        if isinstance(key, str) and is_object(value) and (names := harmed_by_blank_texts(value, self.apis.release)):
-            self.apis.field_properties[key] = names
+        if isinstance(key, str) and is_object(value):
+            if names := harmed_by_blank_texts(value, self.apis.release):
+                self.apis.field_properties[key] = names
+            if value.get("objectTtlConfig"):
+                self.apis.classes_with_ttl.add(key)
 
     def known_class(self, name: str) -> JsonObject | None:
         """Return a class as this client has recently read or created it, for a warning. No request is sent."""

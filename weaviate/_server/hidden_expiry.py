@@ -186,13 +186,12 @@ def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: obje
 
     The class is known from the catalog, or else from `class_name` if that is a typed class.
     """
+    ttl = _declared_ttl(getattr(class_name, "__settings__", "{}")) if isinstance(class_name, type) else None
+    if ttl is None and name not in connection.apis.classes_with_ttl:
+        return
     catalog = Catalog.of(connection)
     if definition := catalog.known_class(name):
         ttl = TimeToLive.of(definition)
-    elif isinstance(class_name, type):
-        ttl = _declared_ttl(getattr(class_name, "__settings__", "{}"))
-    else:
-        return
     if ttl is None or ttl.start != "_lastUpdateTimeUnix" or (EARLY_EXPIRY, name) in catalog.warned:
         return
     if EARLY_EXPIRY.is_in(connection.apis.release) and not connection.apis.is_local_mode:  # which warns by itself

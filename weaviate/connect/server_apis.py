@@ -61,6 +61,8 @@ class ServerApis:
         self.uses_grpc_web = False
         self.field_properties: dict[str, list[str]] = {}
         """The properties that blank texts harm, for the classes in any catalog. Other writes skip the catalog."""
+        self.classes_with_ttl: set[str] = set()
+        """The classes in any catalog that have a time to live. Cross-references from others skip the catalog."""
         self._by_credential: dict[object, Any] = {}
         self._clock = clock
         self._lost_messages = 1  # messages in a row that did not arrive, and one more until the first did
@@ -205,7 +207,7 @@ class ServerApis:
 
     def __getstate__(self) -> dict[str, object]:
         """Return the state to pickle, without caches and without clock times, which are invalid in another process."""
-        caches: dict[str, object] = {"_by_credential": {}, "field_properties": {}}
+        caches: dict[str, object] = {"_by_credential": {}, "field_properties": {}, "classes_with_ttl": set()}
         return {**vars(self), **caches, "_paused_until": -inf, "_graphql_off_until": -inf}
 
 

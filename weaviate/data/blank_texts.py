@@ -49,7 +49,9 @@ def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) 
     for given in classes:
         definition = _as_created(given, connection.apis.release)
         names = harmed_by_blank_texts(definition, connection.apis.release)
-        if names or TimeToLive.of(definition):
+        if ttl := TimeToLive.of(definition):
+            connection.apis.classes_with_ttl.add(given["class"])
+        if names or ttl:
             # It is not kept under the name alone: queries must not take it for the definition that the server has.
             Catalog.of(connection).keep(("created", given["class"]), definition)
         if names:
