@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 from contextlib import closing, suppress
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import ThreadingHTTPServer
 
 import httpx
 import pytest
@@ -17,6 +17,7 @@ from starlette.applications import Starlette
 from starlette.routing import Mount
 
 from tests.gateway.process import gateway_process
+from tests.support.web_servers import QuietHandler, running
 from weaviate.gateway import GatewayApp
 from weaviate.local import serve
 from weaviate.search import introspection
@@ -26,37 +27,28 @@ needs_signals = pytest.mark.skipif(sys.platform == "win32", reason="Windows has 
 KEY = {"authorization": "Bearer key"}
 
 
-class Echo(BaseHTTPRequestHandler):
+class Echo(QuietHandler):
     """Responds with the request. A request for /v1/slow, or with the header x-slow, waits for the test."""
 
     def do_GET(self):
-        content = self.rfile.read(int(self.headers.get("content-length", 0)))
+        content = self.read_body()
         if self.path == "/v1/slow" or (self.command == "POST" and self.headers["x-slow"]):
             self.server.waiting.put((self.connection, release := threading.Event()))
             release.wait(60)
         seen = {"target": self.path, "headers": dict(self.headers), "size": len(content)}
         body = json.dumps(seen | {"start": content[:100].decode("latin-1")}).encode()
+        cookies = ("set-cookie", "a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT"), ("set-cookie", "b=2")
         with suppress(OSError):
-            self.send_response(200 if self.headers["authorization"] == "Bearer key" else 401)
-            self.send_header("set-cookie", "a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT")
-            self.send_header("set-cookie", "b=2")
-            self.send_header("content-length", str(len(body)))
-            self.end_headers()
-            self.wfile.write(body)
+            self.answer(200 if self.headers["authorization"] == "Bearer key" else 401, body, *cookies)
 
     do_POST = do_DELETE = do_GET
-
-    def log_message(self, *_):
-        pass
 
 
 @pytest.fixture(scope="module")
 def upstream():
-    with ThreadingHTTPServer(("127.0.0.1", 0), Echo) as server:
+    with running(ThreadingHTTPServer(("127.0.0.1", 0), Echo)) as server:
         server.waiting, server.url = queue.Queue(), f"http://127.0.0.1:{server.server_port}"
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
-        server.shutdown()
 
 
 @pytest.fixture(scope="module", params=["uvicorn", "threads"])

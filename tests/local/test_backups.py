@@ -32,10 +32,6 @@ def fill(client: weaviate.Client) -> None:
         client.data_object.create({"title": name}, name, uid(1), vector=[1, 0])
 
 
-def titles(client: weaviate.Client) -> list[str]:
-    return [each["properties"]["title"] for each in client.data_object.get()["objects"]]
-
-
 def test_another_client_can_restore_a_backup(client: weaviate.Client, folder: Path, tmp_path: Path) -> None:
     fill(client)
     made = client.backup.create("Nightly", "filesystem", wait_for_completion=True)

@@ -5,13 +5,12 @@ from __future__ import annotations
 import os
 import signal
 import sqlite3
-import subprocess
-import sys
 from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
+from tests.support.tools import run_python
 
 from .processes import environment
 
@@ -38,13 +37,7 @@ KILL = "os.kill(os.getpid(), signal.SIGKILL)"
 
 def run_and_kill(program: str, path: Path) -> str:
     """Run a program that kills itself at its end, and return its output."""
-    done = subprocess.run(
-        [sys.executable, "-c", f"{START}{program}\n{KILL}", str(path)],
-        env=environment(),
-        capture_output=True,
-        text=True,
-        timeout=300,
-    )
+    done = run_python("-c", f"{START}{program}\n{KILL}", str(path), env=environment(), timeout=300)
     assert done.returncode == -signal.SIGKILL, done.stderr
     return done.stdout
 

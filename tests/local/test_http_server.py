@@ -5,7 +5,6 @@ from __future__ import annotations
 import http.client
 import json
 import socket
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
@@ -13,6 +12,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from tests.support.stand_ins import exchange_with
+from tests.support.web_servers import running
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
@@ -23,11 +23,9 @@ if TYPE_CHECKING:
 
 @contextmanager
 def serving(settings: Settings | None = None) -> Iterator[HttpServer]:
-    with HttpServer("127.0.0.1", 0) as front:
+    with running(HttpServer("127.0.0.1", 0)) as front:
         front.respond = Server(settings=settings).respond
-        threading.Thread(target=front.serve_forever, args=(0.01,), daemon=True).start()
         yield front
-        front.shutdown()
 
 
 @pytest.fixture

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import sqlite3
-import subprocess
-import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -13,6 +11,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import exchange_with
+from tests.support.tools import run_python
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.local import LocalTransport
 
@@ -215,7 +214,7 @@ def test_another_process_cannot_open_the_file(path: str) -> None:
     owner = LocalTransport(path)
     program = f"from weaviate.local import LocalTransport\nLocalTransport({path!r})"
 
-    run = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment())
+    run = run_python("-c", program, env=environment())
 
     assert run.returncode == 1
     assert "is in use by another process: close it there first" in run.stderr

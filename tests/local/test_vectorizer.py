@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import math
-import subprocess
-import sys
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -12,6 +10,7 @@ import pytest
 import weaviate
 from tests.support.definitions import uid
 from tests.support.stand_ins import exchange_with
+from tests.support.tools import run_python
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.local.storage.collection import Collection
 from weaviate.local.vectorizer import text_of
@@ -383,9 +382,7 @@ def test_hashing_is_the_same_everywhere() -> None:
     vector = HashingVectorizer(8)(["Grüße, 世界"])[0]
     program = "from weaviate.local import HashingVectorizer; print(HashingVectorizer(8)(['Grüße, 世界'])[0])"
 
-    other = subprocess.run(
-        [sys.executable, "-c", program], env=environment({"PYTHONHASHSEED": "5"}), capture_output=True, text=True
-    )
+    other = run_python("-c", program, env=environment({"PYTHONHASHSEED": "5"}))
 
     assert other.stdout == f"{vector}\n"
     assert math.hypot(*vector) == pytest.approx(1)

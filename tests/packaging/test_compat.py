@@ -17,6 +17,7 @@ import zipfile
 import pytest
 from uv import find_uv_bin
 
+from tests.support.tools import run_python
 from weaviate.compat import main, write_wheel
 
 CONSUMER = "made-for-v3"
@@ -169,9 +170,9 @@ def test_the_original_in_the_same_environment_is_reported(tmp_path, wheel):
     with zipfile.ZipFile(wheel) as archive:
         archive.extractall(tmp_path)
     (tmp_path / "weaviate_client-3.26.7+typed.dist-info").mkdir()
-    alone = subprocess.run([sys.executable, "-c", CONNECT], cwd=tmp_path, capture_output=True, text=True, check=True)
+    alone = run_python("-c", CONNECT, cwd=tmp_path, check=True)
     (tmp_path / "weaviate_client-3.26.7.dist-info").mkdir()
-    beside = subprocess.run([sys.executable, "-c", CONNECT], cwd=tmp_path, capture_output=True, text=True, check=True)
+    beside = run_python("-c", CONNECT, cwd=tmp_path, check=True)
 
     assert alone.stderr == ""
     assert "weaviate-client 3.26.7 is installed in the same folder" in beside.stderr

@@ -4,8 +4,6 @@ import configparser
 import email
 import json
 import re
-import subprocess
-import sys
 import tomllib
 import zipfile
 from pathlib import Path
@@ -17,6 +15,7 @@ from ruamel.yaml import YAML
 from tests.support import architecture
 from tests.support.architecture import source_folders
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 
 PACKAGES = {
     "weaviate": ROOT / "weaviate",
@@ -58,7 +57,7 @@ def metadata(unpacked_wheel):
 def run(program, *paths):
     """The JSON that a program prints in a fresh interpreter, with these folders before everything installed."""
     source = f"import sys; sys.path[:0] = {[str(path) for path in paths]}\n{program}"
-    finished = subprocess.run([sys.executable, "-I", "-c", source], capture_output=True, text=True, check=False)
+    finished = run_python("-I", "-c", source)
     assert finished.returncode == 0, finished.stderr
     return json.loads(finished.stdout)
 

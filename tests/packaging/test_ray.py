@@ -14,6 +14,7 @@ from ray.data.datasource import WriteResult
 
 import weaviate
 from tests.support import expiring_classes, local_mode
+from tests.support.definitions import typed
 from weaviate import classes
 from weaviate.exceptions import BatchError
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
@@ -169,11 +170,7 @@ def test_a_client_of_local_mode_is_refused():
 
 BOOK = {
     "class": "Book",
-    "properties": [
-        {"name": "title", "dataType": ["text"]},
-        {"name": "pages", "dataType": ["int"]},
-        {"name": "published", "dataType": ["date"]},
-    ],
+    "properties": typed(title="text", pages="int", published="date"),
 }
 
 

@@ -7,12 +7,13 @@ get the same, and what differs in a request shows in the answer.
 from __future__ import annotations
 
 import json
-import threading
 from contextlib import contextmanager
 from hashlib import sha256
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import ThreadingHTTPServer
 from typing import TYPE_CHECKING, Any
 from zlib import crc32
+
+from tests.support.web_servers import QuietHandler, running
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -45,13 +46,9 @@ def serving(calls: list[str] | None = None) -> Iterator[str]:
 
     `calls` gets "embed" for each text, "rerank" for each document and "generate" for each prompt.
     """
-    with _Server(("127.0.0.1", 0), _Handler) as server:
+    with running(_Server(("127.0.0.1", 0), _Handler)) as server:
         server.calls = calls
-        threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
-        try:
-            yield f"http://127.0.0.1:{server.server_port}"
-        finally:
-            server.shutdown()
+        yield f"http://127.0.0.1:{server.server_port}"
 
 
 def embedding(value: str) -> list[float]:
@@ -92,25 +89,14 @@ class _Server(ThreadingHTTPServer):
     calls: list[str] | None
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(QuietHandler):
     server: _Server
 
     def do_GET(self) -> None:
-        self._send(200, {})
+        self.answer_json(200, {})
 
     def do_POST(self) -> None:
-        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        body = json.loads(self.read_body())
         if self.server.calls is not None:
             self.server.calls.extend(billed(self.path, body))
-        self._send(*reply(self.path, body))
-
-    def _send(self, status: int, body: Any) -> None:
-        content = json.dumps(body).encode()
-        self.send_response(status)
-        self.send_header("Content-Type", "application/json")
-        self.send_header("Content-Length", str(len(content)))
-        self.end_headers()
-        self.wfile.write(content)
-
-    def log_message(self, *_: object) -> None:
-        pass
+        self.answer_json(*reply(self.path, body))

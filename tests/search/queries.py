@@ -32,9 +32,6 @@ FIRST = {"Star": 10_000, "Article": 100, "Author": 200, "Publisher": 300, "Photo
 MEDIA = {name for name in tables.GET_ARGUMENTS if name.startswith("near")} - {"nearObject", "nearVector"}
 DIMENSIONS = {"near": 3, "far": 2, "many": 2}
 
-NOT_COMPARED = {"ask", "group"}
-"""Arguments without an equivalent."""
-
 LEFT_OUT = {
     *("answer", "classification", "featureProjection", "interpretation", "nearestNeighbors", "semanticPath"),
     *("spellCheck", "summary", "tokens", "queryProfile", "isConsistent"),

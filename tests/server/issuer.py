@@ -7,12 +7,13 @@ import hashlib
 import json
 import math
 import random
-import threading
 import time
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import ThreadingHTTPServer
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
+
+from tests.support.web_servers import QuietHandler, running
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -88,32 +89,17 @@ def running_issuer() -> Iterator[Issuer]:
     """An issuer that answers at `url` until the block ends."""
     issuer = Issuer()
 
-    class Handler(BaseHTTPRequestHandler):
+    class Handler(QuietHandler):
         def do_GET(self) -> None:
-            self.answer(issuer.get(self.path))
+            self.answer_json(200, issuer.get(self.path))
 
         def do_POST(self) -> None:
-            form = parse_qs(self.rfile.read(int(self.headers["content-length"])).decode())
-            self.answer(issuer.post({name: values[0] for name, values in form.items()}))
+            form = parse_qs(self.read_body().decode())
+            self.answer_json(200, issuer.post({name: values[0] for name, values in form.items()}))
 
-        def answer(self, value: Any) -> None:
-            content = json.dumps(value).encode()
-            self.send_response(200)
-            self.send_header("content-type", "application/json")
-            self.send_header("content-length", str(len(content)))
-            self.end_headers()
-            self.wfile.write(content)
-
-        def log_message(self, *_: Any) -> None:
-            pass
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+    with running(ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
         issuer.url = f"http://127.0.0.1:{server.server_port}"
-        threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
-        try:
-            yield issuer
-        finally:
-            server.shutdown()
+        yield issuer
 
 
 def _prime() -> int:

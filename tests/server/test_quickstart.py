@@ -1,8 +1,6 @@
 """The quickstart and the README run the same on every back end."""
 
 import re
-import subprocess
-import sys
 
 import pytest
 
@@ -10,6 +8,7 @@ import weaviate
 from tests.support import local_mode, servers
 from tests.support.pages import blocks, shown_output
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
 
@@ -17,7 +16,7 @@ QUICKSTART = ROOT / "examples" / "quickstart.py"
 
 
 def tour(*arguments):
-    return subprocess.run([sys.executable, QUICKSTART, *arguments], capture_output=True, text=True, check=False)
+    return run_python(QUICKSTART, *arguments)
 
 
 def story(where):

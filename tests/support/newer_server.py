@@ -6,12 +6,13 @@ Its messages are read and written by the protobuf package, so they are a check o
 import json
 import subprocess
 import sys
-import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from google.protobuf import descriptor_pb2, json_format, message_factory
+
+from tests.support.web_servers import running
 
 SNAPSHOTS = Path(__file__).parents[2] / "codegen" / "snapshots"
 INSTALLED = json.loads((SNAPSHOTS / "messages-1.39.0.json").read_text())["facts"]
@@ -169,9 +170,5 @@ class _Handler(BaseHTTPRequestHandler):
 @contextmanager
 def newer_server(folder):
     """Run a server with `ADDITIONS`, whose definitions are written to a folder."""
-    with NewerServer(write_proto(folder, INSTALLED | ADDITIONS)) as server:
-        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
-        try:
-            yield server
-        finally:
-            server.shutdown()
+    with running(NewerServer(write_proto(folder, INSTALLED | ADDITIONS))) as server:
+        yield server

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import signal
 import sys
-import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -18,6 +17,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.web_servers import running
 from weaviate.connect import Connection, Response
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
@@ -223,8 +223,6 @@ def exchange_with(server: Transport | str) -> Exchange:
 @contextmanager
 def serving(respond: Callable[[Request], Response]) -> Iterator[str]:
     """Serve what `respond` answers, and return the URL."""
-    with HttpServer("127.0.0.1", 0) as front:
+    with running(HttpServer("127.0.0.1", 0)) as front:
         front.respond = respond
-        threading.Thread(target=front.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
         yield front.url
-        front.shutdown()

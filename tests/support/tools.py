@@ -14,6 +14,11 @@ def installed(tool):
     return path if path.exists() else pytest.skip(f"{tool} is not installed next to this Python")
 
 
+def run_python(*arguments, check=False, **options):
+    """Run this Python in a new process, and keep its output as text."""
+    return subprocess.run([sys.executable, *arguments], capture_output=True, text=True, check=check, **options)
+
+
 def output_of(tool, *arguments, cwd):
     finished = subprocess.run([installed(tool), *arguments], cwd=cwd, capture_output=True, text=True, check=False)
     assert finished.stdout, finished.stderr

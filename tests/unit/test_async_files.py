@@ -1,8 +1,6 @@
 """`AsyncClient` keeps files out of the event loop."""
 
 import asyncio
-import subprocess
-import sys
 import threading
 from tempfile import SpooledTemporaryFile
 
@@ -11,6 +9,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.tools import run_python
 from weaviate.connect.flow import finish_in_thread
 from weaviate.files.jobs import row_queue
 from weaviate.util import generate_uuid5
@@ -52,7 +51,7 @@ asyncio.run(main())
 @pytest.mark.tools
 def test_no_file_is_opened_in_the_event_loop(tmp_path):
     """Runs in a process of its own, because an audit hook can't be removed."""
-    done = subprocess.run([sys.executable, "-c", PROGRAM], cwd=tmp_path, capture_output=True, text=True, check=False)
+    done = run_python("-c", PROGRAM, cwd=tmp_path)
 
     assert (done.returncode, done.stdout) == (0, "3\n"), done.stderr
 

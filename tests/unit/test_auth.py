@@ -2,13 +2,12 @@
 
 import dataclasses
 import pickle
-import subprocess
-import sys
 from typing import Optional, get_type_hints
 
 import pytest
 
 import weaviate
+from tests.support.tools import run_python
 from weaviate.auth import (
     AuthApiKey,
     AuthBearerToken,
@@ -131,6 +130,6 @@ def test_no_login_code_is_imported_before_it_is_needed():
         "print('weaviate.connect.oidc' in sys.modules)"
     )
 
-    finished = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
+    finished = run_python("-c", script, check=True)
 
     assert finished.stdout.strip() == "False"

@@ -1,9 +1,8 @@
 """gevent patches the process after the client was imported and used, as under `gunicorn --preload -k gevent`."""
 
-import subprocess
-import sys
-
 import pytest
+
+from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
 
@@ -77,8 +76,6 @@ print("flushed")
 def test_after_a_late_patch(program, output):
     pytest.importorskip("gevent")
 
-    done = subprocess.run(
-        [sys.executable, "-c", PRELOADED + program], capture_output=True, text=True, timeout=300, check=False
-    )
+    done = run_python("-c", PRELOADED + program, timeout=300)
 
     assert done.stdout.split() == output.split(), done.stderr

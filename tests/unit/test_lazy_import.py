@@ -15,6 +15,7 @@ import pytest
 
 import weaviate
 from tests.programs import first_calls
+from tests.support.tools import run_python
 
 HEAVY = (
     "httpcore2",
@@ -42,9 +43,7 @@ def loaded(statement):
         {statement}
         print(json.dumps([name for name in {HEAVY!r} if name in sys.modules]))
     """
-    done = subprocess.run(
-        [sys.executable, "-W", "error", "-c", textwrap.dedent(program)], capture_output=True, text=True, check=True
-    )
+    done = run_python("-W", "error", "-c", textwrap.dedent(program), check=True)
     return set(json.loads(done.stdout))
 
 

@@ -9,7 +9,7 @@ import polars as pl
 import pyarrow as pa
 import pytest
 
-import weaviate
+from tests.support.definitions import typed
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
@@ -40,15 +40,12 @@ VECTORS = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        types = {"n": "int", "price": "number", "open": "boolean", "code": "text"}
-        client.schema.create_class(
-            {"class": "A", "properties": [{"name": n, "dataType": [t]} for n, t in types.items()]}
-        )
-        client.data_object.create({"n": 3, "price": 0.5, "open": False, "code": "3"}, "A", ID, [9, 1])
-        client.data_object.create({"n": 4, "price": 1.5, "open": True, "code": "4"}, "A", vector=[9, 2])
-        yield client
+def client(client):
+    properties = typed(n="int", price="number", open="boolean", code="text")
+    client.schema.create_class({"class": "A", "properties": properties})
+    client.data_object.create({"n": 3, "price": 0.5, "open": False, "code": "3"}, "A", ID, [9, 1])
+    client.data_object.create({"n": 4, "price": 1.5, "open": True, "code": "4"}, "A", vector=[9, 2])
+    return client
 
 
 @pytest.mark.parametrize("vector", VECTORS.values(), ids=VECTORS)

@@ -6,6 +6,7 @@ import warnings
 
 import pytest
 
+from tests.support.tools import run_python
 from weaviate.warnings import _Warnings
 
 CODED = [
@@ -67,9 +68,7 @@ def test_a_package_with_a_similar_name_is_outside():
 def test_a_warning_without_any_line_outside_is_given_all_the_same():
     script = "import weaviate.warnings as w; globals()['__name__'] = 'weaviate.x'; w._Warnings.manual_batching()"
 
-    finished = subprocess.run(
-        [sys.executable, "-W", "always", "-c", script], capture_output=True, text=True, check=True
-    )
+    finished = run_python("-W", "always", "-c", script, check=True)
 
     assert "Dep002" in finished.stderr
 

@@ -12,7 +12,7 @@ from weaviate_codegen.cli import main
 
 import weaviate
 from tests.support.paths import ROOT
-from tests.support.tools import installed
+from tests.support.tools import installed, run_python
 
 DATA = ROOT / "tests" / "data" / "introspection"
 LIBRARY = DATA / "library.schema.json"
@@ -126,7 +126,7 @@ def test_it_runs_without_the_packages_of_the_codegen_extra(tmp_path):
     )
     environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
 
-    done = subprocess.run([sys.executable, "-c", program], env=environ, capture_output=True, text=True, check=False)
+    done = run_python("-c", program, env=environ)
 
     assert done.returncode == 0, done.stderr
 

@@ -2,7 +2,6 @@
 
 import http.server
 import json
-import threading
 import urllib.request
 from contextlib import contextmanager
 
@@ -14,6 +13,7 @@ from weaviate_codegen.graphql.document import from_introspection, read
 from weaviate_codegen.graphql.introspection import parse
 
 from tests.codegen.graphql.support import DATA, SNAPSHOTS, differences, facts, generate, introspection, shuffled
+from tests.support.web_servers import QuietHandler, running
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
 
@@ -30,35 +30,20 @@ def serving(graphql, meta=(200, {"version": "1.39.0"})):
     """A server that answers `/v1/meta` and `/v1/graphql`; yields its address and what it was asked."""
     requests = Requests()
 
-    class Handler(http.server.BaseHTTPRequestHandler):
+    class Handler(QuietHandler):
         def respond(self):
-            content = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            requests.append((self.command, self.path, dict(self.headers), json.loads(content or "null")))
+            requests.append((self.command, self.path, dict(self.headers), json.loads(self.read_body() or "null")))
             status, answer = (
                 meta if self.path == "/v1/meta" else graphql(len(requests)) if callable(graphql) else graphql
             )
             text = answer if isinstance(answer, bytes) else json.dumps(answer).encode()
-            self.send_response(status)
-            if status == 302:
-                self.send_header("Location", "http://127.0.0.1:1/elsewhere")
-            self.send_header("Content-Length", str(len(text)))
-            self.end_headers()
-            self.wfile.write(text)
+            headers = [("Location", "http://127.0.0.1:1/elsewhere")] if status == 302 else []
+            self.answer(status, text, *headers)
 
         do_GET = do_POST = respond
 
-        def log_message(self, *_arguments):
-            pass
-
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
-    thread.start()
-    try:
+    with running(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
         yield f"http://127.0.0.1:{server.server_port}", requests
-    finally:
-        server.shutdown()
-        thread.join()
-        server.server_close()
 
 
 def test_a_server_gives_the_canonical_document_and_twice_the_same_bytes(tmp_path):

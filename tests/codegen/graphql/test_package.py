@@ -3,7 +3,6 @@
 import importlib
 import os
 import re
-import subprocess
 import sys
 import typing
 
@@ -17,6 +16,7 @@ from weaviate_codegen.output import replace_folder
 from weaviate_graphql import features, tables, types
 
 from tests.codegen.graphql.support import SNAPSHOTS
+from tests.support.tools import run_python
 
 BUILT_IN = {"Boolean", "Float", "ID", "Int", "String"}
 
@@ -71,7 +71,7 @@ def test_the_package_imports_its_modules_when_they_are_used():
     )
 
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))}
-    found = subprocess.run([sys.executable, "-c", program], env=environment, check=True, capture_output=True, text=True)
+    found = run_python("-c", program, env=environment, check=True)
 
     assert found.stdout == "[]\n"
     assert sorted(weaviate_graphql.__all__) == ["features", "tables", "types"]

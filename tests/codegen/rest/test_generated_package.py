@@ -16,6 +16,7 @@ from weaviate_codegen.rest.generate import generate
 from weaviate_codegen.rest.openapi import canonical, resolve
 
 from tests.codegen.rest.support import ROOT, VERSIONS, Package, difference, operation, snapshot, swagger
+from tests.support.tools import run_python
 
 GENERATED = ROOT / "generated" / "weaviate_rest"
 MODULES = sorted(GENERATED.rglob("*.py"))
@@ -234,9 +235,7 @@ def loaded(statement):
     """The modules of interest that a new interpreter has loaded after a statement."""
     watched = "sorted(m for m in sys.modules if m.split('.')[0] in {'weaviate_rest', 'attrs', 'httpx', 'http', 'ssl', 'dataclasses'})"
     code = f"import sys\nsys.path.insert(0, {str(GENERATED.parent)!r})\n{statement}\nprint(*{watched})"
-    return set(
-        subprocess.run([sys.executable, "-I", "-c", code], capture_output=True, text=True, check=True).stdout.split()
-    )
+    return set(run_python("-I", "-c", code, check=True).stdout.split())
 
 
 def test_the_package_loads_nothing():

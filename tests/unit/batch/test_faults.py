@@ -6,6 +6,7 @@ import threading
 
 import pytest
 
+from tests.support.cluster import AsyncNode
 from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
 from weaviate import WeaviateErrorRetryConf
@@ -451,14 +452,10 @@ def test_of_equal_references_as_many_are_sent_again_as_the_source_lacks(make_bat
 def test_the_rules_run_in_asyncio_too():
     server, clock, queue = FaultServer("timeout stored"), Clock(), ItemQueue()
 
-    class Transport:
-        async def send(self, request, deadline):
-            return server.send(request, deadline)
-
     async def sleep(seconds):
         clock.sleep(seconds)
 
-    connection = connection_over(Transport(), clock=clock, retry=Retry())
+    connection = connection_over(AsyncNode(server), clock=clock, retry=Retry())
     settings = BatchSettings(2.0)
     for id in IDS:
         queue.add("object", "Article", id, None, encode_object({"n": 1}, "Article", id, None, None)[0])

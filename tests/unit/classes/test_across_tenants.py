@@ -2,7 +2,6 @@
 
 import pytest
 
-import weaviate
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Journal
 
@@ -17,13 +16,12 @@ READS = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Journal", "multiTenancyConfig": {"enabled": True}})
-        client.schema.add_class_tenants(Journal, ["anna", "ben"])
-        for name in "anna", "ben":
-            client.data_object.create(Journal(title=name), uuid=UUID, tenant=name)
-        yield client
+def client(client):
+    client.schema.create_class({"class": "Journal", "multiTenancyConfig": {"enabled": True}})
+    client.schema.add_class_tenants(Journal, ["anna", "ben"])
+    for name in "anna", "ben":
+        client.data_object.create(Journal(title=name), uuid=UUID, tenant=name)
+    return client
 
 
 @pytest.fixture

@@ -1,26 +1,19 @@
 """The example program."""
 
 import os
-import subprocess
 import sys
 
 import pytest
 
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 
 
 @pytest.mark.tools
 def test_the_example_prints_its_results():
     environ = os.environ | {"PYTHONPATH": os.pathsep.join([str(ROOT), *sys.path])}
 
-    done = subprocess.run(
-        [sys.executable, "-m", "examples.typed_library"],
-        cwd=ROOT,
-        env=environ,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
+    done = run_python("-m", "examples.typed_library", cwd=ROOT, env=environ)
 
     assert done.stderr == ""
     assert done.stdout.splitlines() == [

@@ -10,7 +10,6 @@ from uuid import UUID as Uuid
 import pydantic
 import pytest
 
-import weaviate
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Author, Category, Journal
@@ -40,12 +39,11 @@ class Device(_DeviceProperties, wv.Model):
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(SCHEMA)
-        for name, text in ("Note", "content"), ("Device", "uuid"):
-            client.schema.create_class({"class": name, "properties": [{"name": text, "dataType": ["text"]}]})
-        yield client
+def client(client):
+    client.schema.create(SCHEMA)
+    for name, text in ("Note", "content"), ("Device", "uuid"):
+        client.schema.create_class({"class": name, "properties": [{"name": text, "dataType": ["text"]}]})
+    return client
 
 
 def stored(client, kind):

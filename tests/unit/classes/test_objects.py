@@ -48,10 +48,9 @@ VALUES = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(str(SCHEMA))
-        yield client
+def client(client):
+    client.schema.create(str(SCHEMA))
+    return client
 
 
 def test_attributes_return_what_the_constructor_took():

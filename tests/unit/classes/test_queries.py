@@ -2,8 +2,6 @@
 
 import datetime
 import operator
-import subprocess
-import sys
 import uuid
 
 import graphql
@@ -11,6 +9,7 @@ import httpx
 import pytest
 
 from tests.support.stand_ins import UUID, client_of
+from tests.support.tools import run_python
 from tests.typing.typed_library import (
     Article,
     ArticleDetails,
@@ -472,7 +471,7 @@ def test_untyped_queries_do_not_import_typed_classes():
         "print([name for name in sys.modules if name.startswith('weaviate.classes')])\n"
     )
 
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
+    done = run_python("-c", program)
 
     assert done.stdout == "[]\n", done.stderr
 

@@ -5,7 +5,6 @@ import json
 import pytest
 from weaviate_codegen.cli import main as codegen
 
-import weaviate
 from tests.support.tools import load_module
 
 SCHEMA = {
@@ -46,10 +45,9 @@ WRITES = {
 
 
 @pytest.fixture
-def client(fleet):
-    with weaviate.Client(":memory:") as client:
-        client.schema.apply(fleet)
-        yield client
+def client(client, fleet):
+    client.schema.apply(fleet)
+    return client
 
 
 def created(client, *kinds):

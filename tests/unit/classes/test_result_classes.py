@@ -9,7 +9,6 @@ import attrs
 import pytest
 from pydantic import BaseModel, Field, HttpUrl, TypeAdapter, create_model
 
-import weaviate
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, ArticleChapters, ArticleDetails, Author, Category
@@ -25,17 +24,16 @@ KINDS = {
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(SCHEMA)
-        ada, bob, sea = Author(name="Ada"), Author(name="Bob"), Category(name="sea", rank=1)
-        for item in ada, bob, sea:
-            client.data_object.create(item)
-        article = Article(title="Tides", word_count=3, published_at=NOON, details=ArticleDetails(isbn="978"))
-        article.chapters, article.cover = [ArticleChapters(first_page=7)], b"\xff"
-        article.has_authors, article.in_category, article.mentions = [ada, bob], [sea], [sea, ada]
-        client.data_object.create(article, uuid=UUID, vector={"body_vector": [1, 0]})
-        yield client
+def client(client):
+    client.schema.create(SCHEMA)
+    ada, bob, sea = Author(name="Ada"), Author(name="Bob"), Category(name="sea", rank=1)
+    for item in ada, bob, sea:
+        client.data_object.create(item)
+    article = Article(title="Tides", word_count=3, published_at=NOON, details=ArticleDetails(isbn="978"))
+    article.chapters, article.cover = [ArticleChapters(first_page=7)], b"\xff"
+    article.has_authors, article.in_category, article.mentions = [ada, bob], [sea], [sea, ada]
+    client.data_object.create(article, uuid=UUID, vector={"body_vector": [1, 0]})
+    return client
 
 
 @pytest.mark.parametrize(("base", "define"), KINDS.values(), ids=KINDS)

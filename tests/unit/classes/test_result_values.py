@@ -181,13 +181,12 @@ def test_a_value_that_cannot_be_converted_is_an_error(articles, define, name, an
 
 
 @pytest.mark.parametrize("score", [0.5, 2.0**53 + 2], ids=["a fraction", "rounded by the server"])
-def test_only_an_exact_whole_number_is_an_int(score):
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(SCHEMA)
-        client.data_object.create(Article(score=score))
+def test_only_an_exact_whole_number_is_an_int(client, score):
+    client.schema.create(SCHEMA)
+    client.data_object.create(Article(score=score))
 
-        with pytest.raises(ResultValueError, match=r"Hit\.score is int"):
-            value_of(client.query.get(Article), KINDS["dataclass"], "score", int)
+    with pytest.raises(ResultValueError, match=r"Hit\.score is int"):
+        value_of(client.query.get(Article), KINDS["dataclass"], "score", int)
 
 
 class Price(TypedDict):

@@ -20,6 +20,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests.support import copied_library, local_mode
 from tests.support.copied_library import UUIDS
+from tests.support.definitions import typed
 from tests.support.stand_ins import sends_signals, serving
 from tests.unit.cli.commands import Command
 from weaviate.local.server import Server
@@ -32,15 +33,9 @@ if TYPE_CHECKING:
 
 ARTICLE = {
     "class": "Article",
-    "properties": [
-        {"name": "title", "dataType": ["text"]},
-        {"name": "wordCount", "dataType": ["int"]},
-        {"name": "rating", "dataType": ["number"]},
-        {"name": "isNew", "dataType": ["boolean"]},
-        {"name": "published", "dataType": ["date"]},
-        {"name": "tags", "dataType": ["text[]"]},
-        {"name": "next", "dataType": ["Article"]},
-    ],
+    "properties": typed(
+        title="text", wordCount="int", rating="number", isNew="boolean", published="date", tags="text[]", next="Article"
+    ),
 }
 
 

@@ -21,6 +21,7 @@ import pytest
 
 from tests.support.loopback import Loopback, drip, raw, reset, respond, silence
 from tests.support.stand_ins import sends_signals
+from tests.support.tools import run_python
 from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -580,9 +581,7 @@ def test_a_program_that_ends_without_closing_its_client_ends_quietly(serve):
         print(client.get_meta()["version"])
     """
 
-    done = subprocess.run(
-        [sys.executable, "-W", "always", "-c", textwrap.dedent(program)], capture_output=True, text=True, check=False
-    )
+    done = run_python("-W", "always", "-c", textwrap.dedent(program))
 
     assert (done.returncode, done.stdout, done.stderr) == (0, "1.39.0\n", "")
 

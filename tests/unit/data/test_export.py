@@ -16,16 +16,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests.support.definitions import ids
+from tests.support.definitions import ids, typed
 from tests.support.stand_ins import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local import LocalTransport
 
-NESTED = [
-    {"name": "size", "dataType": ["int"]},
-    {"name": "made", "dataType": ["date[]"]},
-    {"name": "sold", "dataType": ["date"]},
-]
+NESTED = typed(size="int", made="date[]", sold="date")
 PROPERTIES = {
     "title": "text",
     "tags": "text[]",

@@ -336,12 +336,11 @@ def test_the_errors_of_an_invalid_object(content, errors):
     ],
     ids=["create", "update", "replace", "batch", "import"],
 )
-def test_an_integer_that_servers_round_causes_a_warning(write):
-    with weaviate.Client(":memory:") as client:
-        client.data_object.create({}, "Article", UUID)
+def test_an_integer_that_servers_round_causes_a_warning(client, write):
+    client.data_object.create({}, "Article", UUID)
 
-        with pytest.warns(UserWarning, match="has the integer 9007199254740993"):
-            write(client)
+    with pytest.warns(UserWarning, match="has the integer 9007199254740993"):
+        write(client)
 
 
 @pytest.mark.parametrize("name", ["get", "get_by_id"])

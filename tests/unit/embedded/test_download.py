@@ -5,12 +5,12 @@ import http.server
 import io
 import os
 import tarfile
-import threading
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from tests.support.web_servers import QuietHandler, running
 from weaviate.embedded.download import find_binary
 from weaviate.exceptions import WeaviateStartUpError
 
@@ -58,7 +58,7 @@ def site(monkeypatch):
     for name in ("http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"):
         monkeypatch.delenv(name, raising=False)
 
-    class Handler(http.server.BaseHTTPRequestHandler):
+    class Handler(QuietHandler):
         def do_GET(self):
             made.requested.append(self.path)
             content = made.files.get(self.path.partition("?")[0])
@@ -67,14 +67,9 @@ def site(monkeypatch):
             self.end_headers()
             self.wfile.write((content or b"").removesuffix(b"(cut off)"))
 
-        def log_message(self, *_):
-            pass
-
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+    with running(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
         made = Site(f"http://127.0.0.1:{server.server_address[1]}")
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield made
-        server.shutdown()
 
 
 @pytest.fixture

@@ -12,6 +12,8 @@ import polars as pl
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from tests.support.definitions import typed
+
 
 class Library:
     def __init__(self, client, folder):
@@ -23,8 +25,7 @@ class Library:
         return path
 
     def create(self, **types):
-        properties = [{"name": name, "dataType": [kind]} for name, kind in types.items()]
-        self.client.schema.create_class({"class": "Book", "properties": properties})
+        self.client.schema.create_class({"class": "Book", "properties": typed(**types)})
 
     def load(self, objects, **options):
         with warnings.catch_warnings():

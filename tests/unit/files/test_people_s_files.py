@@ -10,6 +10,7 @@ import pandas as pd
 import pytest
 
 import weaviate
+from tests.support.definitions import typed
 from tests.support.stand_ins import serving
 from weaviate.connect.transport import Response
 from weaviate.local.server import Server
@@ -19,25 +20,18 @@ ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 BOOK = {
     "class": "Book",
     "vectorizer": "none",
-    "properties": [
-        {"name": "title", "dataType": ["text"]},
-        {"name": "pages", "dataType": ["int"]},
-        {"name": "price", "dataType": ["number"]},
-        {"name": "isSold", "dataType": ["boolean"]},
-        {"name": "printedAt", "dataType": ["date"]},
-        {"name": "topics", "dataType": ["text[]"]},
-        {"name": "sequel", "dataType": ["Book"]},
-    ],
+    "properties": typed(
+        title="text", pages="int", price="number", isSold="boolean", printedAt="date", topics="text[]", sequel="Book"
+    ),
 }
 WAVES = {"title": "Waves", "price": 12.5}
 SALT = {"title": "Salt", "price": 1200}
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class(BOOK)
-        yield client
+def client(client):
+    client.schema.create_class(BOOK)
+    return client
 
 
 @pytest.fixture

@@ -10,19 +10,14 @@ from gql.transport.exceptions import TransportQueryError
 from graphql import GraphQLError
 
 import weaviate
+from tests.support.definitions import typed
 from tests.support.stand_ins import client_by, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException, WeaviateGraphQLError
 
 CLASSES = [
     {
         "class": "Article",
-        "properties": [
-            {"name": "title", "dataType": ["text"]},
-            {"name": "wordCount", "dataType": ["int"]},
-            {"name": "tags", "dataType": ["text[]"]},
-            {"name": "by", "dataType": ["Author"]},
-            {"name": "key", "dataType": ["uuid"]},
-        ],
+        "properties": typed(title="text", wordCount="int", tags="text[]", by="Author", key="uuid"),
     },
     {"class": "Author", "properties": [{"name": "born", "dataType": ["date"]}]},
     {"class": "Journal", "multiTenancyConfig": {"enabled": True}, "properties": [{"name": "x", "dataType": ["text"]}]},

@@ -39,11 +39,6 @@ def stored_ttl(client):
     return client.schema.get("Ticket")["objectTtlConfig"]
 
 
-@pytest.fixture
-def client():
-    return weaviate.Client(":memory:")
-
-
 @pytest.mark.parametrize("validation", ["static", "off"])
 @pytest.mark.parametrize("call", CALLS)
 def test_an_unknown_key_without_a_duration_is_refused_before_any_request(call, validation):

@@ -1,0 +1,36 @@
+"""Small web servers on loopback, made from `http.server`. `loopback.py` has one that misbehaves."""
+
+import json
+import threading
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler
+
+
+class QuietHandler(BaseHTTPRequestHandler):
+    def read_body(self):
+        return self.rfile.read(int(self.headers.get("content-length", 0)))
+
+    def answer(self, status, content, *headers):
+        self.send_response(status)
+        for name, value in headers:
+            self.send_header(name, value)
+        self.send_header("content-length", str(len(content)))
+        self.end_headers()
+        self.wfile.write(content)
+
+    def answer_json(self, status, value):
+        self.answer(status, json.dumps(value).encode(), ("content-type", "application/json"))
+
+    def log_message(self, *_):
+        pass
+
+
+@contextmanager
+def running(server):
+    """Let a server answer in a thread, and close it at the end."""
+    with server:
+        threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
