@@ -178,7 +178,8 @@ def main(options: argparse.Namespace) -> None:
             folder = project(client, classes, options.folder)
             programs += [(client, style, classes, folder) for style in styles]
     for checker in options.checkers:
-        checks = [Check(checker, *program) for program in programs]
+        is_supported = checker in CHECKERS[:2]  # the stubs of the earlier release don't work in ty and pyrefly
+        checks = [Check(checker, *program) for program in programs if is_supported or program[0].name != RELEASE]
         measure(checks, options.rounds)
         report(checker, checks)
 

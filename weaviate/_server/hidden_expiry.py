@@ -1,4 +1,4 @@
-"""Which objects of a class with `filterExpiredObjects` have expired, and where the client learns that class's settings.
+"""The expired objects of a class with `filterExpiredObjects`, and the lookup of that class's time to live.
 
 `_query/workarounds/living_objects.py` applies this to queries, and `living_objects` to objects from the REST API.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L939
