@@ -67,7 +67,7 @@ def answer_without(
 ) -> StageFlow[JsonObject]:
     """Send what the root fields select apart from `searches` in one request, if anything is left."""
     apart = {id(search.request) for search in searches}
-    kept = [root.with_fields(each for each in root.fields if id(each) not in apart) for root in roots]
-    if rest := [root for root in kept if root.selection or root.name == "__typename"]:
+    kept = [(root, root.with_fields(each for each in root.fields if id(each) not in apart)) for root in roots]
+    if rest := [left for root, left in kept if left.selection or not root.fields]:
         return (yield from ask(rest))
     return {"data": {}}
