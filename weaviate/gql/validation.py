@@ -262,7 +262,7 @@ def argument_errors(name: str, arguments: Mapping[str, ValueNode], classes: Mapp
         yield from _sort_errors(_steps(_entries(item).get("path")), definition, f"sort[{index}].path")
     for place, property_ in _named_properties(arguments):
         if _data_type(property_, definition) is None:
-            yield _no_property(place, [property_], definition)
+            yield no_property(place, [property_], definition)
 
 
 def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str, str]]:
@@ -293,7 +293,7 @@ def _sort_errors(steps: list[str], definition: JsonObject, place: str) -> Iterat
     elif steps and steps[0] not in _INTERNAL:
         data_type = _data_type(steps[0], definition)
         if data_type is None:
-            yield _no_property(place, steps, definition)
+            yield no_property(place, steps, definition)
         elif data_type.startswith("uuid") or data_type[0].isupper():
             yield f"{place}: {steps[0]} is of type {data_type}, and servers don't sort by uuids or references"
 
@@ -312,7 +312,7 @@ def _where_errors(node: ValueNode, class_name: str, classes: Mapping[str, Any], 
         return  # a role hides that class, or a generated module leaves it out
     data_type = _filtered_type(rest[0], owner)
     if data_type is None:
-        yield _no_property(f"{place}.path", rest, owner)
+        yield no_property(f"{place}.path", rest, owner)
     elif len(rest) > 1:
         yield f"{place}.path is {steps}: a path is a property, or a reference, its class and a property of that"
     # IsNull takes a boolean, whatever the type of the property is:
@@ -347,7 +347,8 @@ def _is_date(text: str) -> bool:
         return False
 
 
-def _no_property(place: str, steps: list[str], definition: JsonObject) -> str:
+def no_property(place: str, steps: list[str], definition: JsonObject) -> str:
+    """Return the error text for a path whose first step is not a property of the class."""
     hint = did_you_mean(steps[0], properties_by_name(definition))
     return f"{place}: class {definition['class']} has no property {'.'.join(steps)}{hint}"
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import DepthRefusal, LocalResponse, Refusal, invalid
 from weaviate.local.expiry import UPDATED
@@ -16,7 +17,6 @@ from weaviate.local.objects import preparation
 from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
-from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import CLOSED, READ_ONLY
@@ -212,13 +212,13 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
     class_name, id, name = parse_source(body["from"])
     target, tenant = parse(body["to"]), body.get("tenant") or ""
     collection = store.require(class_name)
-    definition = collection.properties.get(uncapitalised(name))
+    definition = collection.properties.get(property_name_of(name))
     if definition is not None:
         target = classed(target, definition)
         shown["to"] = target.beacon
     if target.class_name:
         _check_ends(store, collection, id, target, tenant)
-    name = collection.require_reference(uncapitalised(name))["name"]
+    name = collection.require_reference(property_name_of(name))["name"]
     partition = collection.partition(tenant)
     partition.check_writable(id)
     stored = partition.objects.get(id)

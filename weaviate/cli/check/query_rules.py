@@ -8,10 +8,9 @@ from typing import TYPE_CHECKING, Any
 from graphql import value_from_ast_untyped
 
 from weaviate._core.definitions import properties_by_name
-from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.vector_names import in_searches, unknown_vectors
 from weaviate.gql.document import fields_of
-from weaviate.gql.validation import argument_errors, class_fields
+from weaviate.gql.validation import argument_errors, class_fields, no_property
 from weaviate.search.generative import prompt_properties
 from weaviate.types import is_object
 
@@ -70,7 +69,7 @@ def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) ->
         return
     merged = {"class": name, "properties": [each for item in fitting for each in properties_by_name(item).values()]}
     selected = [field.name.value for field in fields_of(query) if field.name.value not in _NOT_PROPERTIES]
-    errors = [_no_property("properties", each, merged) for each in selected if each not in properties_by_name(merged)]
+    errors = [no_property("properties", [each], merged) for each in selected if each not in properties_by_name(merged)]
     arguments = {argument.name.value: argument.value for argument in query.arguments or ()}
     errors += [*argument_errors(name, arguments, {**classes, name: merged}), *_prompt_errors(query, merged)]
     subject = ANY_CLASS if pattern == "*" else f"class {pattern} has"
@@ -89,12 +88,7 @@ def _prompt_errors(query: FieldNode, definition: JsonObject) -> Iterator[str]:
         prompt = single.get("prompt") if is_object(single) else None
         for name in map(str.strip, prompt_properties(prompt) if isinstance(prompt, str) else ()):
             if name and name not in properties_by_name(definition):
-                yield _no_property("prompt", name, definition)
-
-
-def _no_property(place: str, name: str, definition: JsonObject) -> str:
-    hint = did_you_mean(name, properties_by_name(definition))
-    return f"{place}: class {definition['class']} has no property {name}{hint}"
+                yield no_property("prompt", [name], definition)
 
 
 def _argument(field: FieldNode, name: str) -> Any:

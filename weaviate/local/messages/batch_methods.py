@@ -5,6 +5,7 @@ from __future__ import annotations
 from math import isfinite
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import property_name_of
 from weaviate.connect.floats import json_number
 from weaviate.connect.message_api import RefusedCall
 from weaviate.connect.protobuf import decode, encode, encode_field, field_key, read_varint, skip
@@ -14,7 +15,6 @@ from weaviate.local.json_values import parse_uuid
 from weaviate.local.messages.returned_fields import uuid_bytes
 from weaviate.local.messages.search_arguments import linked_class, unpack, vector_of, where_of
 from weaviate.local.objects.beacons import BeaconTarget, source_beacon
-from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.partition import READ_ONLY
 from weaviate.types import is_list, is_object
 
@@ -91,7 +91,7 @@ def _references_of(message: JsonObject, store: Store) -> JsonObject:
     found: dict[str, list[dict[str, str]]] = {}
     given: JsonObject = message["properties"] or {}
     for each in (*given.get("singleTargetRefProps", ()), *given.get("multiTargetRefProps", ())):
-        definition = store.require(message["collection"]).require_property(uncapitalised(each["propName"]))
+        definition = store.require(message["collection"]).require_property(property_name_of(each["propName"]))
         if "targetCollection" in each and len(definition["dataType"]) == 1:
             raise Refusal(f"reference '{definition['name']}' has a single target: leave out the target collection")
         linked = linked_class(definition, each.get("targetCollection", ""), store)

@@ -6,13 +6,13 @@ import time
 from math import nan
 from typing import TYPE_CHECKING
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.connect.protobuf import decode, encode
 from weaviate.local.exchange import Refusal
 from weaviate.local.messages.batch_methods import answer_batch_delete, answer_batch_objects, answer_batch_references
 from weaviate.local.messages.search_arguments import SEARCHES, int64, search_arguments
 from weaviate.local.messages.search_method import answer_search
-from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.search.aggregation import NUMBERS, aggregate
 from weaviate.local.search.near import Near
 
@@ -49,14 +49,14 @@ def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
         # Without a search, the server ignores `objectLimit` in messages. GraphQL rejects it.
         arguments["objectLimit"] = request["objectLimit"]
     wanted: dict[str, JsonObject] = {
-        uncapitalised(each["property"]): each[kind]
+        property_name_of(each["property"]): each[kind]
         for each in request["aggregations"]
         for kind in each.keys() & FIGURES
     }
     if request["groupBy"] is None:
         (whole,) = aggregate(server, collection, arguments, wanted)
         return {"singleResult": _result_of(whole, wanted, counted=request["objectsCount"])}
-    arguments["groupBy"] = [uncapitalised(request["groupBy"]["property"])]
+    arguments["groupBy"] = [property_name_of(request["groupBy"]["property"])]
     groups = [
         {**_result_of(each, wanted, counted=True), "groupedBy": _grouped_by(collection, **each.grouped_by)}
         for each in aggregate(server, collection, arguments, wanted)

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.messages.search_arguments import int64, linked_class, pack, vector_message
 from weaviate.local.objects.beacons import parse as parse_beacon
-from weaviate.local.schema.properties import NESTED, uncapitalised
+from weaviate.local.schema.properties import NESTED
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -36,7 +37,7 @@ class ReturnedFields:
         self.values = _chosen_values(collection, properties)
         self.references: list[tuple[str, ReturnedFields]] = []
         for each in properties["refProperties"] if properties else ():
-            definition = collection.require_property(uncapitalised(each["referenceProperty"]))
+            definition = collection.require_property(property_name_of(each["referenceProperty"]))
             linked = linked_class(definition, each["targetCollection"], store)
             inner = ReturnedFields(store, linked, each["properties"], each["metadata"])
             self.references.append((definition["name"], inner))
@@ -112,10 +113,10 @@ def _chosen_values(collection: Collection, request: JsonObject | None) -> Chosen
     if request is None or request["returnAllNonrefProperties"]:
         chosen = all_values(collection.properties.values())
     else:
-        names = map(uncapitalised, request["nonRefProperties"])
+        names = map(property_name_of, request["nonRefProperties"])
         chosen = {name: _whole_value(collection.require_property(name)) for name in names}
     for each in request["objectProperties"] if request else ():
-        definition = collection.require_property(uncapitalised(each["propName"]))
+        definition = collection.require_property(property_name_of(each["propName"]))
         chosen[definition["name"]] = _part_of_value(definition, each)
     return chosen
 
@@ -141,11 +142,11 @@ def _part_of_value(definition: Mapping[str, Any], request: JsonObject) -> tuple[
     data_type: str = definition["dataType"][0]
     if data_type not in NESTED:
         raise Refusal(f"property '{definition['name']}' has no nested properties: its data type is {data_type}")
-    whole = set(map(uncapitalised, request["primitiveProperties"]))
-    parts = {uncapitalised(each["propName"]): each for each in request["objectProperties"]}
+    whole = set(map(property_name_of, request["primitiveProperties"]))
+    parts = {property_name_of(each["propName"]): each for each in request["objectProperties"]}
     chosen: Chosen = {}
     for inner in definition["nestedProperties"]:
-        name = uncapitalised(inner["name"])
+        name = property_name_of(inner["name"])
         if name in parts or name in whole:
             chosen[inner["name"]] = _part_of_value(inner, parts[name]) if name in parts else _whole_value(inner)
     return data_type, chosen

@@ -6,10 +6,10 @@ import struct
 from math import isfinite
 from typing import TYPE_CHECKING, Any, Literal
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.json_values import excerpt
-from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, measured_property, parse_path, value_key
 from weaviate.local.storage.columns import MultiVector, float32s
 from weaviate.types import is_list
@@ -171,7 +171,7 @@ def _concepts(message: JsonObject) -> JsonObject:
 
 def _keywords(message: JsonObject) -> JsonObject:
     """Return the text and the properties of a keyword search."""
-    return {"query": message["query"], "properties": list(map(uncapitalised, message["properties"]))}
+    return {"query": message["query"], "properties": list(map(property_name_of, message["properties"]))}
 
 
 def _keyword_operator(message: JsonObject | None) -> JsonObject | None:
@@ -207,9 +207,9 @@ def _path_of(target: JsonObject | None, collection: Collection, store: Store) ->
     if "property" in target:
         return [target["property"]]
     if "count" in target:
-        return [uncapitalised(target["count"]["on"])]
+        return [property_name_of(target["count"]["on"])]
     step = target.get("singleTarget") or target["multiTarget"]
-    definition = collection.require_property(uncapitalised(step["on"]))
+    definition = collection.require_property(property_name_of(step["on"]))
     linked = linked_class(definition, step.get("targetCollection", ""), store)
     return [definition["name"], linked.name, *_path_of(step["target"], linked, store)]
 

@@ -7,12 +7,12 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import LocalResponse, Refusal, ServerError, empty, or_404
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
-from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.columns import shortest
 from weaviate.local.vectorizer import Draft, add_vectors
 
@@ -201,7 +201,7 @@ def update(server: ServerState, request: LocalRequest) -> LocalResponse:
     for name, value in draft.properties.items():
         before = properties.get(name, []) if is_reference(collection.properties[name]) else None
         properties[name] = value if before is None else [*before, *value]
-    for name in [uncapitalised(name) for name, value in mapping(body.get("properties")).items() if value is None]:
+    for name in [property_name_of(name) for name, value in mapping(body.get("properties")).items() if value is None]:
         properties.pop(name, None)
     draft = Draft(collection, properties, draft.vectors)
     draft.keep_vectors(partition, stored)
@@ -289,7 +289,7 @@ def _source_object(collection: Collection, request: LocalRequest) -> StoredObjec
 
 def _reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
     """Return the definition of the property that the URL path names. Raises `Refusal` if it is not a reference."""
-    return collection.require_reference(uncapitalised(request.path["propertyName"]))
+    return collection.require_reference(property_name_of(request.path["propertyName"]))
 
 
 def _included(request: LocalRequest) -> Sequence[str]:

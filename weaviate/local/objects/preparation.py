@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import DepthRefusal, Refusal, depth_refused, invalid
 from weaviate.local.json_values import UUID, excerpt, mapping, parse_uuid
@@ -12,14 +13,7 @@ from weaviate.local.objects.beacons import holds, parse, require_target
 from weaviate.local.objects.property_values import convert_value, parse_date
 from weaviate.local.schema import classes
 from weaviate.local.schema.classes import check_tenant
-from weaviate.local.schema.properties import (
-    NESTED,
-    capitalised,
-    check_suffixes,
-    complete_all,
-    complete_nested,
-    uncapitalised,
-)
+from weaviate.local.schema.properties import NESTED, capitalised, check_suffixes, complete_all, complete_nested
 from weaviate.local.vectorizer import Draft
 from weaviate.types import is_list, is_object
 
@@ -152,7 +146,7 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
     for key, value in mapping(given).items():
         if value is None:
             continue
-        name = uncapitalised(key)
+        name = property_name_of(key)
         definition = collection.require_property(name)
         if is_reference(definition):
             converted[name] = _convert_references(value, definition, body.get("tenant") or "", store)
@@ -192,7 +186,7 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
     new: list[Definition] = []
     for name, value in values.items():
         try:
-            if uncapitalised(name) not in known:
+            if property_name_of(name) not in known:
                 new.append(_define(name, value, store))
             # The server infers a type for every value, even if its property exists:
             # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L165-L170
@@ -218,7 +212,7 @@ def _add_properties(store: Store, collection: Collection, new: list[Definition])
     whose names differ only in case, such as `myName` and `myname`, are both added.
     """
     taken = set(map(str.lower, collection.properties))
-    wanted = {uncapitalised(each["name"]): each for each in new if each["name"].lower() not in taken}
+    wanted = {property_name_of(each["name"]): each for each in new if each["name"].lower() not in taken}
     added = [complete_all([each], (), store.collections.__contains__)[0] for each in wanted.values()]
     check_suffixes(added)
     if added:
@@ -335,7 +329,7 @@ def _extend_objects(store: Store, collection: Collection, values: Mapping[str, A
     """Add the nested properties that `values` needs to the class's existing object properties."""
     changes: list[tuple[Definition, list[Definition]]] = []
     for name, value in values.items():
-        known = collection.properties.get(uncapitalised(name))
+        known = collection.properties.get(property_name_of(name))
         if known is None or known["dataType"][0] not in NESTED:
             continue
         found = _define(name, value, store, nested=True)

@@ -6,6 +6,7 @@ import re
 import unicodedata
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import STOPWORDS, omit
 from weaviate.local.exchange import Refusal, invalid, lacking
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, sequence
@@ -41,11 +42,6 @@ def capitalised(name: str) -> str:
     return name[:1].upper() + name[1:]
 
 
-def uncapitalised(name: str) -> str:
-    """Return a property name as it is stored, with a lowercase first letter."""
-    return name[:1].lower() + name[1:]
-
-
 def check_tokenizations(bodies: Iterable[Mapping[str, Any]]) -> None:
     """Raise status 422 if a property definition, or a nested property in it, has an unknown tokenization."""
     for body in bodies:
@@ -75,7 +71,7 @@ def complete_all(
     taken = {name.lower() for name in existing}
     finished: list[Definition] = []
     for body in bodies:
-        name = uncapitalised(body.get("name") or "")
+        name = property_name_of(body.get("name") or "")
         if name in RESERVED or not PROPERTY.fullmatch(name):
             raise Refusal(f"'{name}' is not a valid property name: use up to 231 letters, digits and _, but not id")
         if name.lower() in taken:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.local.exchange import LocalResponse, Refusal, empty, invalid, or_404, schema_refused
 from weaviate.local.json_values import mapping, objects
@@ -18,7 +19,6 @@ from weaviate.local.schema.properties import (
     check_tokenizations,
     complete_all,
     stopword_settings,
-    uncapitalised,
 )
 from weaviate.local.storage.partition import CLOSED, OPEN
 
@@ -129,7 +129,7 @@ def tokenize(server: ServerState, request: LocalRequest) -> LocalResponse:  # no
 def tokenize_property(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Handle POST /schema/{className}/properties/{propertyName}/tokenize: tokenize a text as that property does."""
     collection = _find_class(server, request)
-    definition = or_404(collection.properties.get(uncapitalised(request.path["propertyName"])))
+    definition = or_404(collection.properties.get(property_name_of(request.path["propertyName"])))
     if "tokenization" not in definition:
         raise Refusal(f"property '{definition['name']}' has no tokens: its data type is {definition['dataType'][0]}")
     return _show_tokens(request, definition, collection.document["invertedIndexConfig"])
