@@ -30,7 +30,9 @@ _MOVED = {
 
 _ADDED: dict[str, State] = {
     "Aggregated": {"_shows_count": True},
+    "ArrowColumns": {"has_twin": False},
     "ObjectBatch": {"_selected": None},
+    "Record": {"_read": None},  # a cache, which no pickle has
     "TypedGetQuery": {"_has_default_selection": False},
     "TypedProperty": {"is_required": False},
     "WeaviateDatasink": {"_checked_class": None},
@@ -99,6 +101,8 @@ def _computed(kind: Any, stored: State) -> State:
             return {name: stored.get(name, default) for name, default in defaults.items()}
         case "Query" | "QueryBuilder" | "TypedGetQuery":
             return stored | {"_settings": _renewed(stored["_settings"], stored["_connection"])}
+        case "Record" if "_origin" not in stored:  # 0.3.0 and earlier
+            return stored | {"_origin": import_module("weaviate.classes.record").Origin()}
         case "_FieldReader":
             target = stored["_field"]
             return {"key": target.key, "attribute": target.name, "is_choice": target.is_choice} | stored

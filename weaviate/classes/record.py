@@ -22,6 +22,7 @@ from typing import (
     overload,
 )
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import get_valid_uuid, property_name_of, with_lists
 from weaviate._core.definitions import omit, section
 from weaviate.classes.property import MutableProperty, TypedProperty
@@ -104,6 +105,7 @@ class Properties(metaclass=RecordType):
     """
 
 
+@upgrade_pickles
 class Record(metaclass=RecordType):
     """The base of objects and of nested objects.
 
@@ -211,11 +213,6 @@ class Record(metaclass=RecordType):
         """Return the state for copies and pickles. They share no dict with this object."""
         data, changed = dict(self._synchronized()), self._changed and set(self._changed)
         return None, {"_data": data, "_complete": self._complete, "_changed": changed, "_origin": self._origin}
-
-    def __setstate__(self, state: tuple[None, dict[str, Any]]) -> None:
-        self._origin, self._read = _NEW, None  # pickles of versions up to 0.3.0 have no origin
-        for name, value in state[1].items():
-            setattr(self, name, value)
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: object, handler: object) -> Any:

@@ -9,6 +9,7 @@ from functools import partial
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import multi_vector_names, properties_by_name, section
 from weaviate._core.imports import optional_package
@@ -28,6 +29,7 @@ ArrowTable: TypeAlias = Any
 _TOO_PRECISE = re.compile(r"(\.\d{6})\d+")
 
 
+@upgrade_pickles
 class ArrowColumns:
     """The columns of an export: `id`, a column for each property, and `vector` or `vectors.NAME` for each vector.
 
@@ -36,13 +38,12 @@ class ArrowColumns:
     column `vector`.
     """
 
-    has_twin = False
-
     def __init__(
         self, properties: Sequence[JsonObject], vectors: Sequence[str], definition: JsonObject | None = None
     ) -> None:
         self.properties = properties
         self.vectors = vectors
+        self.has_twin = False
         self._dimensions: dict[str, int] = {}
         self._multi = multi_vector_names(definition)
         self._is_fixed = False
