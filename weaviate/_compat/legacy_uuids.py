@@ -10,7 +10,11 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate.files.plan.content_uuids import hashed_names
-from weaviate.files.sources.base_source import ROW_ERRORS
+from weaviate.files.sources.base_source import ROW_ERRORS, Source
+from weaviate.files.sources.excel_sheets import EscapedCell
+from weaviate.files.sources.file_sources import DelimitedSource
+from weaviate.files.sources.object_source import ObjectSource
+from weaviate.files.sources.table_sources import ArrowSource, PolarsSource
 from weaviate.files.values.column_names import is_pandas_index
 from weaviate.files.values.conversions import DATABASE_NULL
 
@@ -30,7 +34,9 @@ class LegacyUuids:
 
     def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None], current: ContentUuids) -> None:
         self._plan = plan
-        self._source = plan.source
+        self._source = source = plan.source
+        is_polars = isinstance(source, PolarsSource) or (isinstance(source, ArrowSource) and source.is_polars)
+        self._hashed_nulls = is_polars or isinstance(source, ObjectSource)
         self._properties = properties
         self._current = current
         unnamed_index = (name for name in plan.columns if name.startswith("__") and is_pandas_index(name))
@@ -70,8 +76,8 @@ class LegacyUuids:
             # 0.2.0 did not convert the values of JSON and Parquet files.
             if is_converted and any(row.get(name) is not value for name, value in content.items() if name in row):
                 yield {name: row[name] for name in self._properties if row.get(name) is not None}
-        elif len(content) < len(row) and self._source.had_nulls:
-            # 0.1.0 hashed the properties that are None too.
+        elif len(content) < len(row) and self._hashed_nulls:
+            # 0.1.0 hashed the properties that are None too, in dicts and in polars.
             nulls = {name: None for name, value in row.items() if value is None and name in self._properties}
             if nulls:
                 yield content | nulls
@@ -83,7 +89,7 @@ class LegacyUuids:
         the cells as they were read then. The first keeps \N as a string, as in 0.2.0. The second leaves the \N cells
         out, as in 0.3.0.
         """
-        cells = self._source.older_cells(row)
+        cells = _older_cells(self._source, row)
         if cells or DATABASE_NULL in row.values():
             cells |= {name: cell for name, cell in row.items() if cell == DATABASE_NULL}
             places = {place: cells[name] for name, place in self._properties.items() if place and name in cells}
@@ -114,3 +120,10 @@ class LegacyUuids:
         row = self._plan.edits.with_moved_values(original)
         empty = [place for name, place in self._properties.items() if place and self._plan.edits.is_null(row.get(name))]
         return content | {self._current.hashed_names.get(place, place): "" for place in empty}
+
+
+def _older_cells(source: Source, row: JsonObject) -> dict[str, str]:
+    """Return the cells of a row that earlier releases parsed differently, with the values they got, by column."""
+    if isinstance(source, DelimitedSource) and not source.layout.has_quotes:
+        return {name: cell[1:-1].replace('""', '"') for name, cell in row.items() if cell[:1] == cell[-1:] == '"'}
+    return {name: cell.written for name, cell in row.items() if isinstance(cell, EscapedCell)}  # as 0.3.0 read Excel

@@ -6,19 +6,17 @@ from dataclasses import replace
 from itertools import compress
 from typing import TYPE_CHECKING
 
-from weaviate._core.objects import ObjectContent, differences
 from weaviate._core.uuids import derived_uuid
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import CompactCounter, Note
 from weaviate.files.jobs.uuid_look_up import is_unanswerable
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.files.jobs.uuid_look_up import UuidLookUp
     from weaviate.files.plan.row_reader import Destination, ReadPart
-    from weaviate.types import JsonObject
 
 
 class ExistingRows:
@@ -67,9 +65,6 @@ def _uuids(read: ReadPart) -> list[str]:
     return [uuid for _, uuid, _ in read.entries if uuid]
 
 
-# Reuse of the uuids that earlier releases gave to rows, so that a repeated import creates no duplicates.
-
-
 def note_on_unread(error: WeaviateBaseError) -> Note:
     """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
     risk = "rows that the class has under other uuids may be stored again"
@@ -87,13 +82,10 @@ def repeat_uuid(uuid: str, earlier: int) -> str:
 
 
 class OlderUuids:
-    """Finds objects that are stored under another uuid than their row gets today.
-
-    For example, an earlier release of this client may have derived a different uuid from the same row.
-    """
+    """Finds objects that are stored under another uuid than their row gets today."""
 
     def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
-        self._look_up = look_up
+        self.look_up = look_up
         self._say = say
         self._claimed = CompactCounter()
         self._can_read = True
@@ -115,35 +107,13 @@ class OlderUuids:
                 found = next((each for each in uuids if each in existing and self._claim(each, uuid)), uuid)
                 read.entries[position] = values, found, vector
 
-    def were_merged(self, destination: Destination, first_rows: Mapping[str, JsonObject]) -> Flow[bool]:
-        """Return True if rows with the same `id` were stored as one object, as version 0.3.0 did.
-
-        `first_rows` has the properties of the first row of some duplicate ids, by uuid. Later versions store the first
-        row under that uuid, and the second row under a separate uuid. So the rows were merged if no second uuid exists,
-        and a stored object differs from its first row.
-        """
-        seconds = {repeat_uuid(uuid, 1) for uuid in first_rows}
-        existing = yield from self.find([(destination, [*first_rows, *seconds])])
-        plan = destination.plan
-        if existing and existing.isdisjoint(seconds) and not plan.request.creates:
-            return True
-        names = {target.name for target in plan.property_targets().values()} - {*destination.reader.references}
-        if not existing.isdisjoint(seconds):
-            return False
-        for uuid in sorted(existing):
-            stored = yield from self._look_up.read(destination, uuid)
-            first = ObjectContent.of({"properties": first_rows[uuid]})
-            if stored and names & differences(first, ObjectContent.of(stored), plan.definition or {}):
-                return True
-        return False
-
     def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
         """Return the wanted uuids that exist.
 
         If the server does not allow the lookup, report a note, and return an empty set from then on.
         """
         try:
-            found = yield from self._look_up.find(wanted if self._can_read else ())
+            found = yield from self.look_up.find(wanted if self._can_read else ())
         except WeaviateBaseError as error:
             if not is_unanswerable(error):
                 raise

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-import orjson
-
+from weaviate._compat.merged_rows import first_rows_of_repeated_ids, may_have_merged_rows, were_merged
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit, properties_by_name
 from weaviate._core.uuids import CONTENT
 from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
-from weaviate.connect.encoding import encode_json
 from weaviate.data.user_models import row_names
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.jobs.blank_rows import BlankRows
@@ -26,15 +23,15 @@ from weaviate.files.jobs.uuid_look_up import UuidLookUp
 from weaviate.files.plan.import_plan import ImportPlan
 from weaviate.files.plan.option_checks import check_options_apply
 from weaviate.files.plan.plan_notes import notes_of, notes_on_index
-from weaviate.files.plan.row_reader import Destination, ReadPart, RowReader
+from weaviate.files.plan.row_reader import Destination, ReadPart
 from weaviate.files.plan.row_uuids import KEY_ADVICE
-from weaviate.files.sources.base_source import ROW_ERRORS, Part, Source
+from weaviate.files.sources.base_source import Part, Source
 from weaviate.files.sources.exported_schema import needed_classes, read_classes
 from weaviate.files.sources.file_sources import check_options, open_file
 from weaviate.files.sources.given_vectors import warn_of_other_index
 from weaviate.files.sources.import_request import ImportRequest
 from weaviate.files.sources.object_source import PART_ROWS, ObjectSource
-from weaviate.files.sources.table_sources import TABLE_ROWS, open_table
+from weaviate.files.sources.table_sources import open_table
 from weaviate.files.values.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
 from weaviate.warnings import warn_caller
 
@@ -165,7 +162,8 @@ class ImportPlanner:
         if schema := options.get("schema"):
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
-        plan = ImportPlan(self.source, self.request, self._class)
+        counts_keys = may_have_merged_rows(self.source, self.request)
+        plan = ImportPlan(self.source, self.request, self._class, counts_keys=counts_keys)
         if definition is None:
             self._check_classes(plan.classes)
         plan.survey()
@@ -178,11 +176,7 @@ class ImportPlanner:
                 plan, map(plan.edits.edit_part, self.source.parts(PART_ROWS, ()))
             )
         self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class.may_exist)
-        key = plan.names.uuid
-        if key and plan.derives_uuids:
-            repeats = plan.columns[key].repeats
-            if repeats and repeats.found:
-                self._read_first_rows(key, set(repeats.found))
+        self._first_of_repeated = first_rows_of_repeated_ids(plan)
 
     def _check_classes(self, classes: list[JsonObject]) -> None:
         """Check the definitions that the import creates. Only those of `schema=` warn: a server wrote the others."""
@@ -197,20 +191,6 @@ class ImportPlanner:
             checks.warn(checks.respelled(item), "Class", item["class"], only_mistaken=True)
             checks.warn_of_long_ttl(item)
 
-    def _read_first_rows(self, key: str, wanted: set[str]) -> None:
-        """Save the properties of the first row for each `wanted` value of the column `key`, for `were_merged`."""
-        reader = RowReader(self.main.plan)
-        names = [key, *reader.properties]
-        parts = map(self.main.plan.edits.edit_part, self.source.parts(TABLE_ROWS, ()))
-        for row in (row for part in parts for row in part.rows if row.__class__ is dict):
-            if (text := str(row.get(key)).strip()) in wanted:
-                wanted.remove(text)
-                with suppress(*ROW_ERRORS):
-                    values = reader.values.read({name: row.get(name) for name in names})
-                    self._first_of_repeated[values[UUID_COLUMN]] = orjson.loads(encode_json(values, "row"))
-                if not wanted:
-                    return
-
     def start(self) -> Flow[None]:
         """Report the notes about the plan, and create the class and the properties that the import needs."""
         plan = self.main.plan
@@ -220,7 +200,7 @@ class ImportPlanner:
         first = {name: column.first for name, column in plan.columns.items()}
         if self.needs_class(first) or any(map(plan.needs_definition, first)):
             yield from self.fetch_class(self.main)
-        plan.merges_rows = yield from self.older.were_merged(self.main, self._first_of_repeated)
+        plan.merges_rows = yield from were_merged(self.older, self.main, self._first_of_repeated)
         yield from self.prepare(self.main)
 
     def fetch_class(self, destination: Destination) -> Flow[None]:
@@ -327,6 +307,7 @@ class ImportPlanner:
             key = (class_name_of(shard[0]), shard[1] or request.tenant)
         if key not in self.other_destinations:
             own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
-            plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False))
+            counts_keys = may_have_merged_rows(self.source, own)
+            plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False), counts_keys=counts_keys)
             self.other_destinations[key] = Destination(plan, knows_class=False, may_have_objects=False)
         return self.other_destinations[key]

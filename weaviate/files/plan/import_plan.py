@@ -70,9 +70,10 @@ class ImportPlan:
     Both steps are repeated when a generator brings new columns.
     """
 
-    def __init__(self, source: Source, request: ImportRequest, found: ClassLookUp) -> None:
+    def __init__(self, source: Source, request: ImportRequest, found: ClassLookUp, *, counts_keys: bool) -> None:
         self.source = source
         self.request = request
+        self._counts_keys = counts_keys  # True if the survey looks for duplicate keys, in a class that exists
         self.columns: dict[str, ColumnSurvey] = {}
         self.targets: dict[str, list[Target]] = {}
         self.strings: dict[str, CellSurvey] = {}
@@ -87,7 +88,7 @@ class ImportPlan:
         self.drops_database_null = False
         r"""True if the cell \N means null also in text columns."""
         self.merges_rows = False
-        """True if rows with the same `id` are one object, because version 0.3.0 stored them in the class that way."""
+        """True if rows with the same `id` are one object, because the class already has them that way."""
         self.is_hidden = found.definition is None and found.may_exist
         """True if the class may exist though the client can't read it."""
         self.creates_class = not found.may_exist
@@ -156,7 +157,7 @@ class ImportPlan:
             is_chosen = name == self.names.uuid or (name == UUID_COLUMN and self.request.uuid is None)
             drops_uuids = is_chosen and not self.names.is_renamed(name)
             self.columns[name] = column = ColumnSurvey(is_key=is_key, drops_uuids=drops_uuids)
-            if is_key and self._may_have_merged_rows():
+            if is_key and self._counts_keys and self.definition is not None:
                 column.repeats = RepeatedKeys()
             if self.names.vectors_of(name) or name.startswith(ABOUT):
                 return column
@@ -174,11 +175,6 @@ class ImportPlan:
             if name in self.source.index:
                 column.test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "")
         return self.columns[name]
-
-    def _may_have_merged_rows(self) -> bool:
-        """Return True if version 0.3.0 may have imported this source. It stored rows with equal `id` as one object."""
-        is_table = self.source.is_file or bool(self.source.names) or self.request.patches
-        return is_table and not self.source.is_cut and self.definition is not None and self.request.uuid is None
 
     def decide(self) -> None:
         """Choose the targets of all surveyed columns. Raises `FileError` if the source or an option is ambiguous."""

@@ -85,9 +85,6 @@ class Source(ABC):
     is_sheet = False
     """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
 
-    had_nulls = False
-    """True if version 0.1.0 included None values when it derived a uuid from a row's content: dicts and polars."""
-
     has_removals = False
     """True if None removes a property in an update: in JSON and in Python objects. A table has no other empty cell."""
 
@@ -132,11 +129,6 @@ class Source(ABC):
 
     def first_row(self) -> JsonObject:
         """Return the first row without consuming it, or {} if that is not possible."""
-        return {}
-
-    def older_cells(self, row: JsonObject) -> dict[str, str]:
-        """Return the cells of a row that earlier releases parsed differently, with the values they got, by column."""
-        del row
         return {}
 
     @abstractmethod

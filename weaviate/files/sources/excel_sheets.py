@@ -40,7 +40,7 @@ _NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=[xX][0-9A-Fa-f
 
 
 class EscapedCell(str):  # noqa: SLOT000 - strings can't have slots
-    """A text cell whose `_xHHHH_` escapes were decoded. `written` is the raw text, which version 0.3.0 imported."""
+    """A text cell whose `_xHHHH_` escapes were decoded. `written` is the raw text."""
 
     written: str
 

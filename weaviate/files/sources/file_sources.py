@@ -12,7 +12,7 @@ from weaviate.batch.results import SkippedRow
 from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.sources.base_source import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.sources.delimited_text import delimited_rows, find_layout, settle_quoting
-from weaviate.files.sources.excel_sheets import EscapedCell, find_sheet_header, sheet_names, sheet_rows
+from weaviate.files.sources.excel_sheets import find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.sources.exported_schema import read_classes, schema_path
 from weaviate.files.sources.header_detection import check_chosen_columns, has_columns
 from weaviate.files.sources.input_bytes import STANDARD_INPUT, InputText, open_input
@@ -29,7 +29,6 @@ if TYPE_CHECKING:
     from weaviate.files.sources.base_source import Columns
     from weaviate.files.sources.delimited_text import Layout
     from weaviate.files.sources.header_detection import Header
-    from weaviate.types import JsonObject
 
 _PART_CHARACTERS = 2**20
 """A part ends after about this many characters, so that long rows are read in smaller parts."""
@@ -182,20 +181,15 @@ class DelimitedSource(CellSource):
                 layout = settle_quoting(text, layout)
         super().__init__(layout.header, options.get("null"))
         self._file = file
-        self._layout = layout
+        self.layout = layout
         self.separator = layout.separator
         self.notes = layout.notes
         self.is_like_export = layout.separator == "," and layout.has_crlf
 
-    def older_cells(self, row: JsonObject) -> dict[str, str]:
-        if self._layout.has_quotes:
-            return {}
-        return {name: cell[1:-1].replace('""', '"') for name, cell in row.items() if cell[:1] == cell[-1:] == '"'}
-
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         with self._file.open(in_advance=in_advance) as text:
             size = self._file.part_size(size, in_advance=in_advance)
-            yield from _chunks(delimited_rows(text, self._layout), size, text)
+            yield from _chunks(delimited_rows(text, self.layout), size, text)
 
 
 def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collection[str]) -> Layout:
@@ -238,9 +232,6 @@ class SheetSource(CellSource):
         if len(sheets) > 1 and wanted is None:
             text = f"the file has {len(sheets)} sheets, and only the first is read: {sheet}. For another"
             self.notes = [Note(text, "sheet", sheets[1])]
-
-    def older_cells(self, row: JsonObject) -> dict[str, str]:
-        return {name: cell.written for name, cell in row.items() if isinstance(cell, EscapedCell)}
 
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         del in_advance

@@ -48,7 +48,7 @@ class ObjectSource(Source):
     stream, which is read once through `RowGroups`.
     """
 
-    had_nulls = has_removals = True
+    has_removals = True
 
     takes_stored_objects = True
     """True if a dict with `class`, `id` and `properties` is read as a whole object, as the server returns it.

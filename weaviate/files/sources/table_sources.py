@@ -163,8 +163,6 @@ def _label(value: Any) -> Any:
 class PolarsSource(TableSource):
     """A polars dataframe that can't be read through pyarrow, and is read row by row instead."""
 
-    had_nulls = True
-
     def __init__(self, frame: Any) -> None:
         self._frame = frame
         self.names = list(self.first_row())
@@ -195,7 +193,7 @@ class ArrowSource(TableSource):
 
     def __init__(self, table: Any) -> None:
         self._table = table
-        self.had_nulls = hasattr(table.__class__, "iter_rows")
+        self.is_polars = hasattr(table.__class__, "iter_rows")
         self._is_repeatable = any(hasattr(table.__class__, name) for name in _REPEATABLE_ATTRIBUTES)
         self.is_cut = not self._is_repeatable
         self._rest: Iterator[Any] = (batch for batch in self._batches() if batch.num_rows)
