@@ -2,6 +2,7 @@
 
 * `pickles` has the tables of moved names and added attributes.
 * `old_checkpoints` upgrades the checkpoint of a migration that an earlier release began.
+* `old_forms` reads the older forms of checkpoints and generated classes.
 * `legacy_uuids` computes the uuids that earlier releases gave to imported rows. `merged_rows` finds rows they merged.
 * The `.pyi` files serve the stubs that earlier releases generated.
 """

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 import orjson
 
+from weaviate._compat.old_forms import has_unmarked_copy
 from weaviate._core.definitions import has_tenants, referred_classes, section
 from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marked_alias, marks_of, under_alias
 from weaviate._server import schema_calls
@@ -116,7 +117,7 @@ def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
             continue
         state = orjson.loads(decode_object(response, f"Read {name}")["properties"]["state"])
         order = state["order"]
-        is_unmarked = "format" not in state  # version 0.3.0 wrote no format, and did not mark its copies
+        is_unmarked = has_unmarked_copy(state)
         copy = order["copy"]
         in_use = yield from resolve(order["name"])
         is_copy = copy in classes and (is_unmarked or copy_mark(order["request"], copy) in marks_of(classes[copy]))

@@ -25,7 +25,6 @@ from weaviate.classes._typing.checks import LenientNames as LenientNames
 from weaviate.classes._typing.checks import Names as Names
 from weaviate.classes._typing.checks import Unchecked
 from weaviate.classes._typing.queries import *
-from weaviate.classes._typing.queries import NoTenant as NoTenant
 from weaviate.classes._typing.queries import TenantMissing as TenantMissing
 from weaviate.classes.queries import TypedAggregate, TypedGet
 from weaviate.classes.record import Model, VectorNames
@@ -34,6 +33,11 @@ from weaviate.types import ClassName
 _Class = TypeVar("_Class", bound=Model)
 _Vector = TypeVar("_Vector", bound=str)
 _Row = TypeVar("_Row")
+
+class NoTenant:
+    """The class is multi-tenant: add `tenant=`, or use `client.with_options(tenant=...)`."""
+
+NO_TENANT: NoTenant
 
 Either = TypeVar("Either", bound=Mapping[Never, Never])
 Or = TypeVar("Or", bound=Mapping[Never, Never])

@@ -8,6 +8,7 @@ from __future__ import annotations
 import uuid as uuid_lib
 from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar, cast, overload
 
+from weaviate._compat.old_forms import path_behind
 from weaviate._core.arguments import beacon_of, is_uuid, target_of
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.expressions import Comparable, Filterable, T
@@ -335,9 +336,7 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
             collection: object = getattr(target, "__collection__", None)
             if collection not in self._targets:
                 raise TypeError(f"{self._name} leads to {', '.join(self._targets)}, not to {collection or target!r}")
-            model: Any = target
-            enter = model.behind if hasattr(model, "behind") else model.__through__
-            path = self._paths[target] = enter(self._step_to(str(collection)))
+            path = self._paths[target] = path_behind(target, self._step_to(str(collection)))
         return cast("Path_co", path)
 
     @property

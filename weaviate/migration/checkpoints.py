@@ -11,6 +11,7 @@ from uuid import uuid4
 
 import orjson
 
+from weaviate._compat.old_forms import with_format
 from weaviate._core.definitions import has_tenants, section
 from weaviate._core.marks import (
     CHECKPOINT_MARK,
@@ -48,7 +49,7 @@ INFERRED = "inferred later"
 """The second item of a class identity that a later run inferred, because the run that filled the class stored none."""
 
 FORMAT = 2
-"""The version of the checkpoint format. A checkpoint without the field `format` has format 1."""
+"""The version of the checkpoint format."""
 
 
 class TakenOverError(MigrationError):
@@ -317,7 +318,7 @@ def _encoded(state: Checkpoint) -> str:
 
 
 def _decoded(text: str) -> Checkpoint:
-    fields: JsonObject = {"format": 1} | orjson.loads(text)
+    fields = with_format(orjson.loads(text))
     if fields["format"] > FORMAT:
         raise MigrationError(f"a newer version of this client began a migration (format {fields['format']}): use that")
     return Checkpoint(CopyOrder(**fields.pop("order")), **fields)

@@ -58,15 +58,6 @@ class NeedsNoTenant(Protocol):
     @classmethod
     def __tenant__(cls) -> None: ...
 
-class NoTenant:
-    """The class is multi-tenant: add `tenant=`, or use `client.with_options(tenant=...)`."""
-
-NO_TENANT: NoTenant
-
-# An overload for a computed argument asks for the tenant through this variable. pyright solves it with `str` for a
-# class that needs one, and then the default of `tenant` doesn't fit. mypy could not refuse that name and take a `str`.
-ClassOrNoTenant = TypeVar("ClassOrNoTenant", str, NoTenant)  # noqa: PYI001
-
 # The `self` of `with_options`, whose results are classes of the stub
 
 class HasTenantClient(Protocol[_Client_co]):
