@@ -104,7 +104,7 @@ def test_metadata(metadata):
 
     assert headers["Name"] == "weaviate-typed"
     assert headers["Requires-Python"] == ">=3.11"
-    assert requirements == {"attrs", "graphql-core", "httptools", "httpx2", "orjson"}
+    assert requirements == {"attrs", "graphql-core", "h11", "httpcore2", "httptools", "httpx2", "orjson"}
     assert (metadata / "licenses" / "LICENSE").read_text() == (ROOT / "LICENSE").read_text()
 
 

@@ -5,6 +5,7 @@ import warnings
 import pytest
 
 import weaviate
+from tests.support import blocking_facade
 from tests.support.definitions import prop, uid
 from weaviate.local import ProductionWarning
 
@@ -45,7 +46,7 @@ def test_weights_warn_if_the_method_ignores_them(client, name, search, method):
         answer = search(client.query.get(name, ["title"]), targets).do()
 
     assert titles(answer) == ["art", "words"]
-    assert [each.filename for each in caught] == [__file__]
+    assert [each.filename for each in caught] in ([__file__], [blocking_facade.__file__])  # it calls for asyncio
 
 
 @EACH_SEARCH

@@ -16,17 +16,17 @@ T = TypeVar("T", bound=type)
 State: TypeAlias = dict[str, Any]
 
 _MOVED = {
-    "weaviate.client._import": "weaviate.connect.generated_api",
-    "weaviate.connect.message_api.ServerApis": "weaviate.connect.server_apis",
-    "weaviate.files.spreadsheet.EscapedCell": "weaviate.files.sources.excel_sheets",
-    "weaviate.files.spreadsheet.TypedCell": "weaviate.files.values.cell_formats",
-    "weaviate.files.tables._UnreadableValue": "weaviate.files.values.table_cells",
-    "weaviate.generated_api.GeneratedParts": "weaviate.connect.generated_api",
-    "weaviate.generated_api._import": "weaviate.connect.generated_api",
-    "weaviate.gql.validation.schema_errors": __name__,
-    "weaviate.search.query_api.QueryApi": "weaviate._query.stages",
+    ("weaviate.client", "_import"): "weaviate.connect.generated_api",
+    ("weaviate.connect.message_api", "ServerApis"): "weaviate.connect.server_apis",
+    ("weaviate.files.spreadsheet", "EscapedCell"): "weaviate.files.sources.excel_sheets",
+    ("weaviate.files.spreadsheet", "TypedCell"): "weaviate.files.values.cell_formats",
+    ("weaviate.files.tables", "_UnreadableValue"): "weaviate.files.values.table_cells",
+    ("weaviate.generated_api", "GeneratedParts"): "weaviate.connect.generated_api",
+    ("weaviate.generated_api", "_import"): "weaviate.connect.generated_api",
+    ("weaviate.gql.validation", "schema_errors"): __name__,
+    ("weaviate.search.query_api", "QueryApi"): "weaviate._query.stages",
 }
-"""For each former path, the module that has the name now."""
+"""For each former module and name, the module that has the name now."""
 
 _ADDED: dict[str, State] = {
     "Aggregated": {"_shows_count": True},
@@ -45,9 +45,9 @@ def former_names(module: str) -> Callable[[str], Any]:
     """Return a module-level `__getattr__` that finds the names which have moved out of `module`."""
 
     def find(name: str) -> Any:
-        if f"{module}.{name}" not in _MOVED:
+        if (module, name) not in _MOVED:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        return getattr(import_module(_MOVED[f"{module}.{name}"]), name)
+        return getattr(import_module(_MOVED[module, name]), name)
 
     return find
 

@@ -291,6 +291,10 @@ def add_after_the_return(count):
     threads = ThreadPoolExecutor(1)
     threads.submit(lambda: (time.sleep(0.2), add(count - 1)))
 has_added = fork.Event()
+def add_and_wait(count):
+    add(count)
+    has_added.set()
+    threading.Event().wait()
 def add_and_stay_in_native_code(count):
     add(count)
     threading.Timer(0.1, has_added.set).start()
@@ -336,7 +340,9 @@ def test_a_forked_worker_sends_its_last_items(program):
     [
         ("client.batch.configure(None)\nrun(add)", 130, "before the program ended"),
         (
-            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n    pool.apply(add, [130])",
+            # An idle worker may end by itself before the signal comes, and then it sends its items.
+            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n"
+            "    pool.apply_async(add_and_wait, [130])\n    has_added.wait()",
             30,
             "before the worker process was terminated",
         ),
