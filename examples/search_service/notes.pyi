@@ -240,6 +240,8 @@ _ClassAndProperties = _TypeVar_("_ClassAndProperties", typing.Literal["Note"] | 
 
 class _Selections(checks.Method, typing.Generic[_State]):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _NoResult_: ...
+    @_overload_
     def __call__(
         self, class_name: type[tables.HasOwner[tables.Owner]], properties: tables.Items[tables.Owner, tables.Tag],
         **options: _Any_,
@@ -277,6 +279,8 @@ class _Selections(checks.Method, typing.Generic[_State]):
     ) -> _NoResult_: ...
 
 class _Writes(checks.Method):
+    @_overload_
+    def __call__(self, *, _: _Never_) -> _NoResult_: ...
     @_overload_
     def __call__(
         self, data_object: tables.NoDict, class_name: _KnownClass = ..., uuid: _Any_ = ...,
@@ -319,6 +323,8 @@ class _Writes(checks.Method):
 
 class _Deletes(checks.Method):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _NoResult_: ...
+    @_overload_
     def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -342,6 +348,8 @@ class _Deletes(checks.Method):
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> _NoResult_: ...
 
 class _Updates(checks.Method):
+    @_overload_
+    def __call__(self, *, _: _Never_) -> _NoResult_: ...
     @_overload_
     def __call__(self, class_name: type[wv.Model], *args: _Any_, **options: _Any_) -> _NoResult_: ...
     @_overload_
@@ -367,6 +375,8 @@ class _Updates(checks.Method):
 
 class _Gets(checks.Method, typing.Generic[_State]):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -382,7 +392,7 @@ class _Gets(checks.Method, typing.Generic[_State]):
     def __call__(
         self, class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough],
         properties: _KnownSelection | None = None, **options: _Any_,
-    ) -> queries.UnknownClassOrProperty: ...
+    ) -> checker.ByChecker[tables.GetBuilder, queries.UnknownClassOrProperty]: ...
     @_overload_
     def __call__(
         self, class_name: _MultiTenantName, properties: checker.BuiltNames[_Computed_] | _Computed_, *,
@@ -398,6 +408,8 @@ class _Gets(checks.Method, typing.Generic[_State]):
 
 class _Aggregates(checks.Method, typing.Generic[_State]):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -411,9 +423,11 @@ class _Aggregates(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
-    ) -> queries.UnknownClassOrProperty: ...
+    ) -> checker.ByChecker[tables.AggregateBuilder, queries.UnknownClassOrProperty]: ...
 
 class _Objects(checks.Method, typing.Generic[_Pages]):
+    @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
     @_overload_
     def __call__(
         self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
@@ -447,6 +461,8 @@ class _Objects(checks.Method, typing.Generic[_Pages]):
 
 class _Iterations(checks.Method):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -479,6 +495,8 @@ class _Iterations(checks.Method):
 
 class _Exports(checks.Method):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -510,6 +528,8 @@ class _Exports(checks.Method):
 
 class _AsyncGets(checks.Method, typing.Generic[_State]):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -525,7 +545,7 @@ class _AsyncGets(checks.Method, typing.Generic[_State]):
     def __call__(
         self, class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough],
         properties: _KnownSelection | None = None, **options: _Any_,
-    ) -> queries.UnknownClassOrProperty: ...
+    ) -> checker.ByChecker[tables.AsyncGetBuilder, queries.UnknownClassOrProperty]: ...
     @_overload_
     def __call__(
         self, class_name: _MultiTenantName, properties: checker.BuiltNames[_Computed_] | _Computed_, *,
@@ -541,6 +561,8 @@ class _AsyncGets(checks.Method, typing.Generic[_State]):
 
 class _AsyncAggregates(checks.Method, typing.Generic[_State]):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -554,9 +576,11 @@ class _AsyncAggregates(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(
         self, class_name: checker.UnknownClassOrWrongProperties, **options: _Any_,
-    ) -> queries.UnknownClassOrProperty: ...
+    ) -> checker.ByChecker[tables.AsyncAggregateBuilder, queries.UnknownClassOrProperty]: ...
 
 class _AsyncObjects(checks.Method, typing.Generic[_Pages]):
+    @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
     @_overload_
     def __call__(
         self, uuid: _Any_ = ..., additional_properties: _Any_ = ..., with_vector: _Any_ = ..., class_name: None = ...,
@@ -592,6 +616,8 @@ class _AsyncObjects(checks.Method, typing.Generic[_Pages]):
 
 class _AsyncIterations(checks.Method):
     @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
+    @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,
         ___: _Unlisted_ = _COMPUTED_, **options: _Any_,
@@ -623,6 +649,8 @@ class _AsyncIterations(checks.Method):
     ) -> tables.AsyncIterator[tables.JsonObject]: ...
 
 class _AsyncExports(checks.Method):
+    @_overload_
+    def __call__(self, *, _: _Never_) -> _Any_: ...
     @_overload_
     def __call__(
         self, class_name: _Unlisted_, *args: _Any_, _: _Unlisted_ = _COMPUTED_, __: _Unlisted_ = _COMPUTED_,

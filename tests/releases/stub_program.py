@@ -1,10 +1,12 @@
 """Calls that mypy accepts with the stub of every release from 0.5.0 on. It is checked, and not run."""
 
-from typing import TypeVar
+from collections.abc import Callable
+from typing import ParamSpec, TypeVar
 
 from library import ArticleGet, TypedClient
 
 Query = TypeVar("Query", bound=ArticleGet)
+P = ParamSpec("P")
 
 
 def search(client: TypedClient, name: str) -> None:
@@ -16,3 +18,11 @@ def search(client: TypedClient, name: str) -> None:
 
 def with_keywords(query: Query) -> Query:
     return query.with_bm25("sea", ["title"])
+
+
+def retry(function: Callable[P, str]) -> Callable[P, str]:
+    return function
+
+
+def create(client: TypedClient) -> str:
+    return retry(client.data_object.create)({"title": "Tides"}, "Article")

@@ -8,13 +8,13 @@ member.
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false
 
 from collections.abc import Mapping
-from typing import Any, Generic, Never, Protocol, TypeAlias, TypeVar, overload
+from typing import Any, Generic, Protocol, TypeAlias, TypeVar, overload
 
 from typing_extensions import TypeAliasType
 from weaviate_graphql import arguments
 
 from weaviate.classes._typing import checks, queries, tables
-from weaviate.classes._typing.by_checker import ByChecker, NoResult
+from weaviate.classes._typing.by_checker import NoResult
 from weaviate.classes._typing.generated import resources
 from weaviate.classes._typing.generated.resources import AsyncCheckedClient as AsyncCheckedClient
 from weaviate.classes._typing.generated.resources import CheckedClient as CheckedClient
@@ -31,10 +31,8 @@ class _Checks(
     checks.Checks[checks.LenientClassNames[_Dict, _Dict, str, _Dict, str, str], arguments.Arguments[str]], Protocol
 ): ...
 
-class _AnyCall:
+class _Nothing(checks.Method):
     def __call__(self, *args: Any, **options: Any) -> NoResult: ...
-
-_Nothing: TypeAlias = ByChecker[_AnyCall, Never]
 
 class _ByName(checks.Method, Generic[_T_co]):
     @overload

@@ -45,10 +45,10 @@ class Tables:
         choices = [f"{literal([item.name])} | {self._name(item, 'Property')}" for item in self._classes]
         yield f'_ClassAndProperties = _TypeVar_("_ClassAndProperties", {", ".join([*choices, "bytes", "int"])})\n'
         # pyright explains only the errors of a union's last member, and puts those without a type parameter first.
-        yield _table("_Selections", self._selections(), "_State")
-        yield _table("_Writes", self._writes())
-        yield _table("_Deletes", self._deletes())
-        yield _table("_Updates", self._updates())
+        yield _table("_Selections", self._selections(), "_State", has_result=False)
+        yield _table("_Writes", self._writes(), has_result=False)
+        yield _table("_Deletes", self._deletes(), has_result=False)
+        yield _table("_Updates", self._updates(), has_result=False)
         for prefix in "", "Async":
             yield _table(f"_{prefix}Gets", self._gets(prefix), "_State")
             yield _table(f"_{prefix}Aggregates", self._aggregates(prefix), "_State")
@@ -57,14 +57,14 @@ class Tables:
             yield _table(f"_{prefix}Exports", self._readers(f"tables.{prefix}Export", with_vectors=True))
 
     def _gets(self, prefix: str) -> Iterator[str]:
-        plain, unknown = f"tables.{prefix}GetBuilder", "queries.UnknownClassOrProperty"
+        plain = f"tables.{prefix}GetBuilder"
         yield f"({_UNLISTED}, {_UNLISTED_REST}) -> {plain}"
         yield f"({_TYPED}, {_REST}) -> _NoResult_"
         for item in self._classes:
             names = f"checker.WrittenNames[{self._name(item, 'Property')}]"
             yield f"({_named(item)}, properties: {names} = ..., {_OPTIONS}) -> {self._query(item, f'{prefix}Get')}"
         reported = "class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough]"
-        yield f"({reported}, properties: _KnownSelection | None = None, {_OPTIONS}) -> {unknown}"
+        yield f"({reported}, properties: _KnownSelection | None = None, {_OPTIONS}) -> {_unknown(plain)}"
         yield f"(class_name: _MultiTenantName, {_COMPUTED_SELECTION}) -> queries.{prefix}UncheckedGet[_State]"
         yield f"(class_name: str, {_COMPUTED_SELECTION}) -> {plain}"
         yield f"({_ANY_CALL}) -> {plain}"
@@ -99,7 +99,7 @@ class Tables:
         for item in self._classes:
             yield f"({_named(item)}, {_OPTIONS}) -> {self._query(item, f'{prefix}Aggregate')}"
         yield f"({_ANY_CALL}) -> {plain}"
-        yield f"({_UNKNOWN}, {_OPTIONS}) -> queries.UnknownClassOrProperty"
+        yield f"({_UNKNOWN}, {_OPTIONS}) -> {_unknown(plain)}"
 
     def _writes(self) -> Iterator[str]:
         def rest(vectors: str) -> str:
@@ -183,7 +183,15 @@ def _named(item: Class) -> str:
     return f"class_name: {literal([item.name])}"
 
 
-def _table(name: str, rows: Iterable[str], parameter: str = "") -> str:
+def _unknown(plain: str) -> str:
+    """Return the result of a row that only mypy reports. Behind a decorator, ty joins the results of all rows."""
+    return f"checker.ByChecker[{plain}, queries.UnknownClassOrProperty]"
+
+
+def _table(name: str, rows: Iterable[str], parameter: str = "", *, has_result: bool = True) -> str:
+    # This row takes no call. Behind a decorator, mypy gives its result to all calls.
+    for_decorators = f"(*, _: _Never_) -> {'_Any_' if has_result else '_NoResult_'}"
+    rows = [for_decorators, *rows]
     signatures = (row if row.startswith("(self") else f"(self, {row.removeprefix('(')}" for row in rows)
     methods = (f"    @_overload_\n    def __call__{signature}: ...\n" for signature in signatures)
     bases = "checks.Method" + f", typing.Generic[{parameter}]" * bool(parameter)

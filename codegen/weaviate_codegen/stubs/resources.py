@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate_codegen.stubs.methods import Methods
 from weaviate_codegen.stubs.signatures import Checker, overloads
-from weaviate_codegen.stubs.tenant_checks import NEEDS_TENANT, tenant_checks
+from weaviate_codegen.stubs.tenant_checks import FOR_DECORATORS, NEEDS_TENANT, tenant_checks
 from weaviate_codegen.wrapping import wrap
 
 if TYPE_CHECKING:
@@ -84,7 +84,10 @@ def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
         definition = sources.methods(RESOURCES[name].modules[0], name)[method][-1]
         # Messages show this name.
         title = f"AddTenantTo{_title(key).removeprefix('DataObject')}"
-        checks[key] = _Callable(title, tenant_checks(definition, key, checker), checker)
+        signatures = tenant_checks(definition, key, checker)
+        if checker is Checker.MYPY and key in _TABLES:
+            signatures.insert(0, FOR_DECORATORS)
+        checks[key] = _Callable(title, signatures, checker)
         yield from checks[key].lines()
     for name in RESOURCES:
         yield from _resource(name, sources, checks, checker)
@@ -190,7 +193,8 @@ def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> It
     """Yield a method as the union of all that a call must fit, and the docstring that editors show for it.
 
     pyright sorts a union by name. It infers a lambda from the last member, and explains only that member's errors in
-    full. So `Also` comes before the signature, and `Table` after it.
+    full. So `Also` comes before the signature, and `Table` after it. For mypy, the signature comes last, as
+    `FOR_DECORATORS` explains.
     """
     members, table = [str(signature)], _TABLES.get(key)
     if tenant_check:
@@ -201,6 +205,8 @@ def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> It
         members.append(f"Table[{table}]")
     elif table and signature.checker is not Checker.OTHERS:  # there, it would check nothing
         members.append(f"Also[{table}]")
+    if signature.checker is Checker.MYPY:
+        members.append(members.pop(0))
     yield wrap(f"    {key.partition('.')[2]}: {' | '.join(members)}")
     if signature.checker is not Checker.MYPY:
         yield f'    """{signature.signatures[0].summary}"""'

@@ -8,12 +8,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.stubs.signatures import Checker, Parameter
+from weaviate_codegen.stubs.signatures import Checker, Parameter, Signature
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-    from weaviate_codegen.stubs.signatures import Signature
 
 NEEDS_TENANT = {
     "Batch.add_data_object": "queries.NeedsNoTenant",
@@ -36,6 +34,13 @@ NEEDS_TENANT = {
 """The methods that ask for a tenant, and the first argument with which they need none.
 
 An object that was read or written knows its tenant. That is why `update_objects` is not here.
+"""
+
+FOR_DECORATORS = Signature("__call__", (Parameter("_", "Never", None, is_keyword=True),), "Never", is_async=False)
+"""An overload that takes no call. Each table starts with the same.
+
+mypy solves a decorator by joining the first overloads of a union's members, in their order. Two with different
+parameters give `Any`, which takes every call. A third then gives a union, which takes none. So the first two are alike.
 """
 
 _ARGS = Parameter("*args", "Any", None, is_keyword=False)

@@ -3,13 +3,16 @@
 import asyncio
 from collections.abc import Callable
 from functools import partial
-from typing import Any, assert_type
+from typing import Any, ParamSpec, TypeVar, assert_type
 
 import wide
 from many import AsyncTypedClient, Thing0, Thing9Row, Thing17, Thing19, Thing19Row, TypedClient
 
 from weaviate.batch import Batch
 from weaviate.classes import unchecked
+
+P = ParamSpec("P")
+T = TypeVar("T")
 
 
 def names_of_all_classes(client: TypedClient, uuid: str) -> None:
@@ -86,6 +89,19 @@ async def methods_are_values(client: TypedClient, uuid: str) -> Callable[[Thing0
     partial(client.batch.add_data_object, class_name="Thing0")({"name0": "a"})
     print(client.data_object.create.__name__, client.query.get.__name__)
     return client.data_object.create
+
+
+def retry(function: Callable[P, T]) -> Callable[P, T]:
+    return function
+
+
+def methods_in_a_decorator(client: TypedClient, uuid: str) -> str:
+    retry(client.batch.add_data_object)({"name0": "a"}, "Thing0")
+    retry(client.batch.delete_objects)(Thing0, Thing0.name0.like("a*"))
+    retry(client.data_object.delete)(uuid, "Thing0")
+    retry(client.data_object.get_by_id)(uuid, class_name=Thing0)
+    retry(client.query.get)(Thing0).with_limit(1)
+    return retry(client.data_object.create)(Thing17(name17="a"), tenant="anna")
 
 
 def a_uuid_of_unknown_type(client: TypedClient, request: dict[str, Any]) -> None:

@@ -8,8 +8,8 @@ A method for objects, such as `client.data_object.create`, is a union of up to t
 * The table, `_Writes` in the stub, has a row for each class. A row checks only what belongs to that class, and takes
   anything for the other parameters. So a new option needs no new stub.
 
-One of the three has the result, and the others return `NoResult`. A table starts with a row for all typed classes, so a
-checker tries no other row for them. It ends with the rows for computed arguments and for error messages.
+One of the three has the result, and the others return `NoResult`. A table starts with a row for decorators, and one for
+all typed classes, so a checker tries no other for them. It ends with the rows for computed values and error messages.
 """
 
 from collections.abc import AsyncIterator, Coroutine, Iterator

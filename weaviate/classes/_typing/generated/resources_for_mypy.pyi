@@ -122,6 +122,8 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
     @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never: ...
@@ -170,6 +172,8 @@ class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
 
 class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
     @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
@@ -197,6 +201,8 @@ class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
     def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
 
 class AddTenantToCreate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
     @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
@@ -255,6 +261,8 @@ class AddTenantToExists(Method, Generic[_Untenanted]):
 
 class AddTenantToExport(Method, Generic[_Untenanted]):
     @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
@@ -266,6 +274,8 @@ class AddTenantToExport(Method, Generic[_Untenanted]):
     def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
 
 class AddTenantToGet(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
     @overload
     def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
     @overload
@@ -285,6 +295,8 @@ class AddTenantToGet(Method, Generic[_Untenanted]):
 
 class AddTenantToGetById(Method, Generic[_Untenanted]):
     @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
     def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
@@ -303,6 +315,8 @@ class AddTenantToGetById(Method, Generic[_Untenanted]):
 
 class AddTenantToIterate(Method, Generic[_Untenanted]):
     @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
@@ -314,6 +328,8 @@ class AddTenantToIterate(Method, Generic[_Untenanted]):
     def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
 
 class AddTenantToReplace(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
     @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
@@ -337,6 +353,8 @@ class AddTenantToReplace(Method, Generic[_Untenanted]):
     def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
 class AddTenantToUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
     @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
@@ -816,20 +834,20 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
         objects_per_minute: float | None = None,
     ) -> Self: ...
-    add_data_object: BatchAddDataObject[str] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
-    add_reference: BatchAddReference[_KnownName, _Reference, None] | Also[AddTenantToBatchAddReference[_Untenanted]]
-    import_objects: BatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
-    update_objects: BatchUpdateObjects | Also[_Updates]
+    add_data_object: Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes] | BatchAddDataObject[str]
+    add_reference: Also[AddTenantToBatchAddReference[_Untenanted]] | BatchAddReference[_KnownName, _Reference, None]
+    import_objects: Also[AddTenantToBatchImportObjects[_Untenanted]] | BatchImportObjects[_KnownName]
+    update_objects: Also[_Updates] | BatchUpdateObjects
     delete_objects: (
-        BatchDeleteObjects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects[_Untenanted]]
-        | Also[_Deletes]
+        Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
+        | BatchDeleteObjects[responses.BatchDeleteResponse]
     )
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | Also[_Writes]
+    add_data_object: Also[_Writes] | BatchAddDataObject[str]
     add_reference: BatchAddReference[_KnownName, _Reference, None]
     import_objects: BatchImportObjects[_KnownName]
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | Also[_Deletes]
+    delete_objects: Also[_Deletes] | BatchDeleteObjects[responses.BatchDeleteResponse]
 
 class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
     @overload
@@ -865,24 +883,24 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         objects_per_minute: float | None = None,
     ) -> Self: ...
     add_data_object: (
-        BatchAddDataObject[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
+        Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes] | BatchAddDataObject[tables.Awaited[str]]
     )
     add_reference: (
-        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
-        | Also[AddTenantToBatchAddReference[_Untenanted]]
+        Also[AddTenantToBatchAddReference[_Untenanted]]
+        | BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
     )
-    import_objects: AsyncBatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
-    update_objects: AsyncBatchUpdateObjects | Also[_Updates]
+    import_objects: Also[AddTenantToBatchImportObjects[_Untenanted]] | AsyncBatchImportObjects[_KnownName]
+    update_objects: Also[_Updates] | AsyncBatchUpdateObjects
     delete_objects: (
-        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
-        | Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
+        Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
+        | BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
     )
 
 class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | Also[_Writes]
+    add_data_object: Also[_Writes] | BatchAddDataObject[tables.Awaited[str]]
     add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
     import_objects: AsyncBatchImportObjects[_KnownName]
-    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | Also[_Deletes]
+    delete_objects: Also[_Deletes] | BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     @overload
@@ -1016,9 +1034,9 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     ) -> _Result: ...
 
 class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, None] | Also[AddTenantToReferenceAdd[_Untenanted]]
-    delete: ReferenceDelete[_KnownName, _Reference, None] | Also[AddTenantToReferenceDelete[_Untenanted]]
-    update: ReferenceUpdate[_KnownName, _Reference, None] | Also[AddTenantToReferenceUpdate[_Untenanted]]
+    add: Also[AddTenantToReferenceAdd[_Untenanted]] | ReferenceAdd[_KnownName, _Reference, None]
+    delete: Also[AddTenantToReferenceDelete[_Untenanted]] | ReferenceDelete[_KnownName, _Reference, None]
+    update: Also[AddTenantToReferenceUpdate[_Untenanted]] | ReferenceUpdate[_KnownName, _Reference, None]
 
 class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     add: ReferenceAdd[_KnownName, _Reference, None]
@@ -1026,12 +1044,12 @@ class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
     update: ReferenceUpdate[_KnownName, _Reference, None]
 
 class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceAdd[_Untenanted]]
+    add: Also[AddTenantToReferenceAdd[_Untenanted]] | ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
     delete: (
-        ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceDelete[_Untenanted]]
+        Also[AddTenantToReferenceDelete[_Untenanted]] | ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
     )
     update: (
-        ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceUpdate[_Untenanted]]
+        Also[AddTenantToReferenceUpdate[_Untenanted]] | ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
     )
 
 class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
@@ -1574,15 +1592,15 @@ class CheckedDataObject(
     DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
-    update: DataObjectUpdate[None] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
-    replace: DataObjectReplace[None] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
-    get_by_id: DataObjectGetById | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
-    get: DataObjectGet | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
-    iterate: DataObjectIterate | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
-    export: DataObjectExport | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
-    delete: DataObjectDelete[_KnownName, None] | Also[AddTenantToDelete[_Untenanted]]
-    exists: DataObjectExists[_KnownName, bool] | Also[AddTenantToExists[_Untenanted]]
+    create: Also[AddTenantToCreate[_Untenanted]] | Also[_Writes] | DataObjectCreate[str]
+    update: Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes] | DataObjectUpdate[None]
+    replace: Also[AddTenantToReplace[_Untenanted]] | Also[_Writes] | DataObjectReplace[None]
+    get_by_id: Also[AddTenantToGetById[_Untenanted]] | Table[_Objects] | DataObjectGetById
+    get: Also[AddTenantToGet[_Untenanted]] | Table[_Pages] | DataObjectGet
+    iterate: Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations] | DataObjectIterate
+    export: Also[AddTenantToExport[_Untenanted]] | Table[_Exports] | DataObjectExport
+    delete: Also[AddTenantToDelete[_Untenanted]] | DataObjectDelete[_KnownName, None]
+    exists: Also[AddTenantToExists[_Untenanted]] | DataObjectExists[_KnownName, bool]
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
@@ -1598,13 +1616,13 @@ class ReadyDataObject(
     CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
 ):
     reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | Also[_Writes]
-    update: DataObjectUpdate[None] | Also[_Writes]
-    replace: DataObjectReplace[None] | Also[_Writes]
-    get_by_id: DataObjectGetById | Table[_Objects]
-    get: DataObjectGet | Table[_Pages]
-    iterate: DataObjectIterate | Table[_Iterations]
-    export: DataObjectExport | Table[_Exports]
+    create: Also[_Writes] | DataObjectCreate[str]
+    update: Also[_Writes] | DataObjectUpdate[None]
+    replace: Also[_Writes] | DataObjectReplace[None]
+    get_by_id: Table[_Objects] | DataObjectGetById
+    get: Table[_Pages] | DataObjectGet
+    iterate: Table[_Iterations] | DataObjectIterate
+    export: Table[_Exports] | DataObjectExport
     delete: DataObjectDelete[_KnownName, None]
     exists: DataObjectExists[_KnownName, bool]
 
@@ -1612,15 +1630,15 @@ class AsyncCheckedDataObject(
     AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
 ):
     reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
-    update: DataObjectUpdate[tables.Awaited[None]] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
-    replace: DataObjectReplace[tables.Awaited[None]] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
-    get_by_id: AsyncDataObjectGetById | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
-    get: AsyncDataObjectGet | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
-    iterate: AsyncDataObjectIterate | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
-    export: AsyncDataObjectExport | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
-    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | Also[AddTenantToDelete[_Untenanted]]
-    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | Also[AddTenantToExists[_Untenanted]]
+    create: Also[AddTenantToCreate[_Untenanted]] | Also[_Writes] | DataObjectCreate[tables.Awaited[str]]
+    update: Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes] | DataObjectUpdate[tables.Awaited[None]]
+    replace: Also[AddTenantToReplace[_Untenanted]] | Also[_Writes] | DataObjectReplace[tables.Awaited[None]]
+    get_by_id: Also[AddTenantToGetById[_Untenanted]] | Table[_Objects] | AsyncDataObjectGetById
+    get: Also[AddTenantToGet[_Untenanted]] | Table[_Pages] | AsyncDataObjectGet
+    iterate: Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations] | AsyncDataObjectIterate
+    export: Also[AddTenantToExport[_Untenanted]] | Table[_Exports] | AsyncDataObjectExport
+    delete: Also[AddTenantToDelete[_Untenanted]] | DataObjectDelete[_KnownName, tables.Awaited[None]]
+    exists: Also[AddTenantToExists[_Untenanted]] | DataObjectExists[_KnownName, tables.Awaited[bool]]
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
@@ -1636,13 +1654,13 @@ class AsyncReadyDataObject(
     AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
 ):
     reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | Also[_Writes]
-    update: DataObjectUpdate[tables.Awaited[None]] | Also[_Writes]
-    replace: DataObjectReplace[tables.Awaited[None]] | Also[_Writes]
-    get_by_id: AsyncDataObjectGetById | Table[_Objects]
-    get: AsyncDataObjectGet | Table[_Pages]
-    iterate: AsyncDataObjectIterate | Table[_Iterations]
-    export: AsyncDataObjectExport | Table[_Exports]
+    create: Also[_Writes] | DataObjectCreate[tables.Awaited[str]]
+    update: Also[_Writes] | DataObjectUpdate[tables.Awaited[None]]
+    replace: Also[_Writes] | DataObjectReplace[tables.Awaited[None]]
+    get_by_id: Table[_Objects] | AsyncDataObjectGetById
+    get: Table[_Pages] | AsyncDataObjectGet
+    iterate: Table[_Iterations] | AsyncDataObjectIterate
+    export: Table[_Exports] | AsyncDataObjectExport
     delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
     exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
 
@@ -1757,12 +1775,12 @@ class AsyncQueryAggregate(Method, Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | Table[_Gets]
-    aggregate: QueryAggregate[_State] | Table[_Aggregates]
+    get: Table[_Gets] | QueryGet[_State]
+    aggregate: Table[_Aggregates] | QueryAggregate[_State]
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | Table[_Gets]
-    aggregate: AsyncQueryAggregate[_State] | Table[_Aggregates]
+    get: Table[_Gets] | AsyncQueryGet[_State]
+    aggregate: Table[_Aggregates] | AsyncQueryAggregate[_State]
 
 class CheckedProperty(Property, Generic[_KnownName]):
     @overload
