@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import TYPE_CHECKING, Any
 
-from tests.search.calls import Call
+from tests.search.calls import Call, CursorWalk, KeyWalk
 from tests.search.drawn_calls import Calls, has_index, type_of
 from tests.search.drawn_classes import (
     DATA_TYPES,
@@ -75,8 +75,8 @@ def draw_case(seed: int, server: Abilities) -> Case:
     steps = History(draw, server).draw_steps()
     hides_definitions = draw.random() < 0.15
     if hides_definitions and any(isinstance(step, Call) and step.way == "typed" for step in steps):
-        # Without the definition, only a typed class tells a search with a depth that objects expire.
-        steps = [replace(step, way="typed") if isinstance(step, DepthWalk) else step for step in steps]
+        # Objects expire, and the client can't know which. It warns that pages may be short, and these need full ones.
+        steps = [step for step in steps if not isinstance(step, CursorWalk | DepthWalk | KeyWalk)]
     return Case(seed, query_api, has_low_thresholds, hides_definitions, tuple(steps))
 
 

@@ -43,6 +43,8 @@ class Contents:
     """The objects for which every filter gives the opposite result. They let a check follow a fault of the server."""
     border: float = 0
     """The time up to which objects have expired, if they expire by a timestamp."""
+    hides_definition: bool = False
+    """True if the client may not read the class. It then hides no object by itself, as for a call by name."""
 
     @cached_property
     def properties(self) -> dict[str, Row]:
@@ -63,6 +65,8 @@ class Contents:
     @cached_property
     def living(self) -> Contents:
         """The class as it would be if its expired objects were deleted."""
+        if self.hides_definition:
+            return self
         return replace(self, rows={key: row for key, row in self.rows.items() if key not in self.expired})
 
     def matches(self, where: Row | None) -> dict[str, Row]:

@@ -90,10 +90,13 @@ def lowered(thresholds):
 
 
 def without_definitions():
-    """Let the workarounds find no class definition, as with a role that lacks read_collections."""
+    """Refuse the workarounds the class definition, as a server does for a role that lacks read_collections."""
+    from weaviate.connect.transport import Response
+    from weaviate.exceptions import UnexpectedStatusCodeException
 
     def find_class(*_, **__):
         yield from ()
+        raise UnexpectedStatusCodeException("Get class", Response(403))
 
     return lowered({f"weaviate.{name}.find_class": find_class for name in ("_query.look_ups", "_server.hidden_expiry")})
 

@@ -137,7 +137,8 @@ class Stage:
             tenant = self.variables["TENANT"]
             neighbors = self._list("neighbor") if tenant else {}
             rows, border = self._list(tenant), self.variables.get("BORDER", 0)
-            self._contents = Contents(definition, rows, neighbors, self.server.maximum_results, border=border)
+            most, is_hidden = self.server.maximum_results, self.hides_definitions
+            self._contents = Contents(definition, rows, neighbors, most, border=border, hides_definition=is_hidden)
         return self._contents
 
     def _list(self, tenant: str | None) -> dict[str, Row]:
