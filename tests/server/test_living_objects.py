@@ -275,6 +275,25 @@ def test_the_duration_of_an_older_module_hides_nothing_if_the_class_can_not_be_r
         assert numbers(select(client, memory).do()) == [0, 1, 2]
 
 
+@pytest.mark.parametrize("api", ["search", "graphql"])
+def test_no_living_object_is_lost_if_the_class_can_not_be_read(server, api):
+    url, config = server(NEWEST, env=NO_CLEAN_UP).url, weaviate.Config(query_api=api)
+    with weaviate.Client(url) as owner:
+        few, many = create(owner), create(owner)
+        store(owner, few, range(90), {1, 2, 3})
+        owner.data_object.create(few(text="no number"))
+        store(owner, many, range(250), {1, 2, 3})
+
+    with weaviate.Client(url, transport=WithoutClasses(), additional_config=config) as client:
+        highest = select(client, few).with_where(~(few.n > 90)).with_sort(few.n.desc())
+        near = select(client, many).with_near_vector([1, 0], distance=0.9)
+        with pytest.warns(UserWarning, match="queries can't leave out all expired objects"):
+            in_order, nearest = numbers(highest.do()), numbers(near.do())
+
+    assert in_order == [*range(89, 3, -1), 0, None]
+    assert nearest == [0, *range(4, 250)]
+
+
 def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):
     memory = create(real)
     store(real, memory, range(3), {0})

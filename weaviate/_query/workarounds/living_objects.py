@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
@@ -62,13 +63,16 @@ class LivingObjects(Workaround):
         elif definition := (yield from server.definition_if_known()):
             expiry = Expiry.of(definition, server.connection)
         else:
-            return (yield from self._without_class(request))
+            return (yield from self._without_filter(request))
         if expiry is None:
             return (yield from rows_of(request))
         server.has_guessed = True  # that the index exists, and that the server accepts a higher limit
         if advice := expiry.obstacle:
             server.say_once("expiry", f"queries can't leave out all expired objects. {advice}.", is_warning=True)
-            return (yield from rows_of(request.selecting(expiry.dates) if request.kind == "Get" else request))
+            if request.kind == "Aggregate":
+                return (yield from rows_of(request))
+            # The server drops expired objects from the page. Later workarounds must expect that, as in a query by name.
+            return (yield from self._without_filter(replace(request.selecting(expiry.dates), declared=None)))
         if request.where is None and request.kind == "Get":
             return (yield from self._get_all(request, expiry))
         if request.where is None and not request.searches:
@@ -123,13 +127,13 @@ class LivingObjects(Workaround):
         self.server.say_once("expired references", text, is_warning=True)
         return (yield from rows_of(request))
 
-    def _without_class(self, request: ClassRequest) -> WorkaroundFlow:
+    def _without_filter(self, request: ClassRequest) -> WorkaroundFlow:
         """Check a search within a distance by a count. Hidden objects make a full step of it look like the last one."""
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
         may_be_short = not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS)
         search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
-        if not (may_be_short and search) or request.calls_models:
+        if not (asks_for_all(request.arguments) and may_be_short and search) or request.calls_models:
             return rows
         within = yield from self.server.count(request.where, **search, objectLimit=MOST_RESULTS)
         if within <= found:
