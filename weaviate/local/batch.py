@@ -10,12 +10,13 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
+from weaviate._core.objects import vector_fields
 from weaviate.local.exchange import DepthRefusal, LocalResponse, Refusal, invalid
 from weaviate.local.expiry import UPDATED
 from weaviate.local.json_values import mapping, objects
 from weaviate.local.objects import preparation
 from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
-from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
+from weaviate.local.objects.object_handlers import show_given_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.storage.collection import NoPartition
@@ -156,7 +157,7 @@ def _show_item(store: Store, item: BatchEntry, now: int) -> Body:
     if item.draft is not None and not item.error:
         return {**shown, **show_given_vectors(item.draft.vectors, item.body)}
     given = {**mapping(item.body.get("vectors")), "": item.body.get("vector")}
-    return {**shown, **show_vectors({name: vector for name, vector in given.items() if vector})}
+    return {**shown, **vector_fields({name: vector for name, vector in given.items() if vector})}
 
 
 def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:

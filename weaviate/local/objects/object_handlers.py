@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
+from weaviate._core.objects import vector_fields
 from weaviate.local.exchange import LocalResponse, Refusal, ServerError, empty, or_404
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
@@ -322,17 +323,11 @@ def _show(collection: Collection, stored: StoredObject, tenant: str, include: Se
             shown["additional"] = {"classification": classification}
     if "vector" in include:
         vectors = collection.partition(tenant).vectors(stored.document)
-        shown.update(show_vectors({name: shortest(vector) for name, vector in vectors.items()}))
+        shown.update(vector_fields({name: shortest(vector) for name, vector in vectors.items()}))
     return shown
-
-
-def show_vectors(vectors: Mapping[str, Any]) -> dict[str, Any]:
-    """Format vectors for a response: the vector with the name "" as `vector`, and named vectors as `vectors`."""
-    named = {name: vector for name, vector in vectors.items() if name}
-    return ({"vector": vectors[""]} if "" in vectors else {}) | ({"vectors": named} if named else {})
 
 
 def show_given_vectors(vectors: Mapping[str, array[float]], body: Mapping[str, Any]) -> dict[str, Any]:
     """Format an object's stored vectors for a response. Vectors from the request `body` are echoed without rounding."""
     given = {**mapping(body.get("vectors")), "": body.get("vector")}
-    return show_vectors({name: given.get(name) or shortest(vector) for name, vector in vectors.items()})
+    return vector_fields({name: given.get(name) or shortest(vector) for name, vector in vectors.items()})

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass
+from statistics import median, multimode
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
@@ -245,17 +246,9 @@ class Statistics:
         return text if self.exact else date_text(instant)
 
 
-def _median(values: Sequence[float]) -> float:
-    """Return the middle value, or the mean of the two in the middle."""
-    ordered, middle = sorted(values), len(values) // 2
-    return ordered[middle] if len(ordered) % 2 else (ordered[middle - 1] + ordered[middle]) / 2
-
-
 def _mode(values: Sequence[float]) -> float:
     """Return the most frequent value. In a tie, return the smallest."""
-    counts = Counter(values)
-    most = max(counts.values())
-    return min(value for value, count in counts.items() if count == most)
+    return min(multimode(values))
 
 
 NUMBERS: Mapping[str, Callable[[Sequence[float]], float]] = {
@@ -263,6 +256,6 @@ NUMBERS: Mapping[str, Callable[[Sequence[float]], float]] = {
     "maximum": max,
     "sum": sum,
     "mean": lambda values: sum(values) / len(values),
-    "median": _median,
+    "median": median,
     "mode": _mode,
 }
