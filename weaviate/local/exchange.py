@@ -54,15 +54,10 @@ def schema_refused(message: str) -> ServerError:
     return ServerError(422, {"allowed": None, "error": [{"message": message}]})
 
 
-def empty(status: int) -> ServerError:
-    """Return an error without a body."""
-    return ServerError(status)
-
-
 def or_404(value: T | None) -> T:
     """Return `value`. If it is None, raise an error with status 404 and no body."""
     if value is None:
-        raise empty(404)
+        raise ServerError(404)
     return value
 
 

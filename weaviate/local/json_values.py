@@ -41,6 +41,13 @@ def excerpt(value: Any) -> str:
     return text if len(text) <= 80 else f"{text[:80]}..."
 
 
+def optional_object(what: str, value: Any) -> dict[str, Any]:
+    """Return an object of a request, or `{}` for None. Raises `Refusal` for any other value."""
+    if value is not None and not is_object(value):
+        raise Refusal(f"{what} must be an object, {excerpt(value)} was given")
+    return mapping(value)
+
+
 def parse_uuid(text: str) -> str:
     """Return a UUID in its canonical form. A URN and braces are accepted, as on the server."""
     if not UUID.fullmatch(text.removeprefix("urn:uuid:").strip("{}")):

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.definitions import is_reference
 from weaviate.local.batch import show_filter
 from weaviate.local.exchange import LocalResponse, Refusal, lacking, or_404
-from weaviate.local.json_values import excerpt, mapping, sequence
+from weaviate.local.json_values import excerpt, mapping, optional_object, sequence
 from weaviate.local.objects.beacons import parse
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.search.vectors import nearest
@@ -199,9 +199,7 @@ def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
 
 def _neighbors_of(settings: Any) -> int:
     """Return `k`, the number of neighbors, from a classification's settings, or the default."""
-    if settings is not None and not is_object(settings):
-        raise Refusal(f"settings must be an object, {excerpt(settings)} was given")
-    k = mapping(settings).get("k")
+    k = optional_object("settings", settings).get("k")
     if k is None:
         return DEFAULT_NEIGHBORS
     if isinstance(k, bool) or not isinstance(k, int | float):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import unquote
 
 from weaviate.local import backups, batch, knn, meta
-from weaviate.local.exchange import Refusal, empty, lacking, router
+from weaviate.local.exchange import Refusal, ServerError, lacking, router
 from weaviate.local.graphql import query_handlers
 from weaviate.local.objects import object_handlers
 from weaviate.local.schema import schema_handlers
@@ -132,7 +132,11 @@ def find_route(method: str, path: str) -> tuple[Route, Mapping[str, str]]:
     routes = OPERATIONS[template]
     if method not in routes:
         _check_supported(path)
-        raise empty(200) if method == "OPTIONS" else router(405, f"{method} is not allowed, but {', '.join(routes)}")
+        raise (
+            ServerError(200)
+            if method == "OPTIONS"
+            else router(405, f"{method} is not allowed, but {', '.join(routes)}")
+        )
     names = PARAMETER.findall(template)
     first = PATHS.groupindex[match.lastgroup]
     values = match.groups()[first : first + len(names)]

@@ -24,7 +24,6 @@ from weaviate.local.exchange import (
     Refusal,
     ServerError,
     depth_refused,
-    empty,
     invalid,
     router,
 )
@@ -298,4 +297,4 @@ def _decode_body(method: str, template: str, content: bytes, content_type: str, 
         raise router(415, f"unsupported media type {kind!r}: send application/json")
     if content.strip():
         return decode(content, shape)
-    raise invalid(602, "the request needs a JSON body") if required else empty(400)
+    raise invalid(602, "the request needs a JSON body") if required else ServerError(400)

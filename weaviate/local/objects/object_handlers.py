@@ -10,7 +10,7 @@ from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate._core.objects import vector_fields
-from weaviate.local.exchange import LocalResponse, Refusal, ServerError, empty, or_404
+from weaviate.local.exchange import LocalResponse, Refusal, ServerError, or_404
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
@@ -70,7 +70,7 @@ def list_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     if limit is None:
         limit = server.settings.default_limit
     if offset < 0 or limit < 0:
-        raise empty(200)
+        raise ServerError(200)
     name = request.query.get("class")
     if name:
         collection = or_404(server.store.find(name))
@@ -131,7 +131,7 @@ def _find_object(server: ServerState, request: LocalRequest) -> tuple[Collection
     for collection, partition in partitions:
         if id in partition.objects:
             return collection, partition.objects[id]
-    raise empty(404)
+    raise ServerError(404)
 
 
 def get(server: ServerState, request: LocalRequest) -> LocalResponse:
@@ -167,7 +167,7 @@ def replace(server: ServerState, request: LocalRequest) -> LocalResponse:
         raise Refusal("the id in the body must be the id in the path")
     collection = server.store.collections.get(class_name)
     if collection is None or collection is not server.store.find(request.path.get("className", class_name)):
-        raise empty(404)
+        raise ServerError(404)
     tenant: str = body.get("tenant") or ""
     partition = collection.partition(tenant)
     previous = or_404(partition.objects.get(id))
@@ -185,7 +185,7 @@ def update(server: ServerState, request: LocalRequest) -> LocalResponse:
     """
     id = check_id(request.path["id"])
     if request.body is None:
-        raise empty(400)
+        raise ServerError(400)
     request.check_consistency()
     # The path wins: the server ignores another class and id in the body:
     # "merging" in tests/local/recordings/objects.json

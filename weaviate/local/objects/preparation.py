@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate.local.exchange import DepthRefusal, Refusal, depth_refused, invalid
-from weaviate.local.json_values import UUID, excerpt, mapping, parse_uuid
+from weaviate.local.json_values import UUID, excerpt, mapping, optional_object, parse_uuid
 from weaviate.local.objects.beacons import holds, parse, require_target
 from weaviate.local.objects.property_values import convert_value, parse_date
 from weaviate.local.schema import classes
@@ -139,11 +139,9 @@ def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float
 
 def convert_properties(body: Body, collection: Collection, store: Store) -> dict[str, Any]:
     """Validate the properties in an object's body, and return them in their stored form. Null values are dropped."""
-    given = body.get("properties")
-    if given is not None and not is_object(given):
-        raise Refusal(f"properties must be an object, {excerpt(given)} was given")
+    given = optional_object("properties", body.get("properties"))
     converted: dict[str, Any] = {}
-    for key, value in mapping(given).items():
+    for key, value in given.items():
         if value is None:
             continue
         name = property_name_of(key)

@@ -9,7 +9,7 @@ from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import omit, replication_factor
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
-from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects
+from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, optional_object
 from weaviate.local.modules import MODULE, MULTI_VECTORIZERS, check_module
 from weaviate.local.schema.properties import (
     CLASS,
@@ -281,10 +281,9 @@ def _modules(given: Any) -> Document:
 
 def _check_module_settings(modules: Any) -> None:
     """Check `moduleConfig`, or the `vectorizer` of a named vector."""
-    for name, settings in _modules(modules).items():
-        if settings is not None and not is_object(settings):
-            raise Refusal(f"the settings of {name} must be an object, {excerpt(settings)} was given")
-        chosen = mapping(settings).get("properties", [""]) if name.startswith("text2") else [""]
+    for name, given in _modules(modules).items():
+        settings = optional_object(f"the settings of {name}", given)
+        chosen = settings.get("properties", [""]) if name.startswith("text2") else [""]
         if not (is_list(chosen) and chosen and all(isinstance(each, str) for each in chosen)):
             raise Refusal(f"properties of {name} must be a list of at least one name, {excerpt(chosen)} was given")
 
@@ -332,7 +331,7 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
         if given:
             raise Refusal("a class can't have both shardingConfig and multiTenancyConfig")
         return {**_sharding_counts(0, 0), "key": "", "strategy": "", "function": ""}
-    settings = _sharding_settings(given)
+    settings = optional_object("shardingConfig", given)
     fixed = {"key": "_id", "strategy": "hash", "function": "murmur3"}
     for name, value in fixed.items():
         if settings.get(name, value) != value:
@@ -362,13 +361,6 @@ def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
     """Return the shard counts of a `shardingConfig`, for `desired` shards with `per_physical` virtual shards each."""
     virtual = {f"{name}VirtualCount": desired * per_physical for name in ("desired", "actual")}
     return {"virtualPerPhysical": per_physical, "desiredCount": desired, "actualCount": desired, **virtual}
-
-
-def _sharding_settings(given: Any) -> Mapping[str, Any]:
-    """Return a request's `shardingConfig`, or `{}` for None. Raises `Refusal` if it is not an object."""
-    if given is not None and not is_object(given):
-        raise Refusal(f"shardingConfig must be an object, {excerpt(given)} was given")
-    return mapping(given)
 
 
 def _replication(given: Mapping[str, Any], server: ServerState, old: Document | None = None) -> Document:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
-from weaviate.local.exchange import LocalResponse, Refusal, empty, invalid, or_404, schema_refused
+from weaviate.local.exchange import LocalResponse, Refusal, ServerError, invalid, or_404, schema_refused
 from weaviate.local.json_values import mapping, objects
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import (
@@ -261,7 +261,7 @@ def _find_alias(server: ServerState, request: LocalRequest) -> str:
     """Return the alias name in the URL path. Raises status 404 if the alias does not exist."""
     alias = capitalised(request.path["aliasName"])
     if alias not in server.store.aliases:
-        raise empty(404)
+        raise ServerError(404)
     return alias
 
 

@@ -10,7 +10,7 @@ from operator import getitem
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.exchange import Refusal
-from weaviate.local.json_values import check_unchanged, excerpt, mapping
+from weaviate.local.json_values import check_unchanged, mapping, optional_object
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -106,15 +106,11 @@ def updated_index(old: Mapping[str, Any], config: Mapping[str, Any]) -> Document
 
 
 def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
-    given = config.get("vectorIndexConfig")
-    if given is not None and not is_object(given):
-        raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
-    if index_type == "hfresh" and (others := sorted({"bq", "pq", "sq"} & mapping(given).keys())):
+    given = optional_object("vectorIndexConfig", config.get("vectorIndexConfig"))
+    if index_type == "hfresh" and (others := sorted({"bq", "pq", "sq"} & given.keys())):
         raise Refusal(f"hfresh takes no settings of {others[0]}: leave them out, it always has rq with 1 bit")
-    is_newer = index_type == "hfresh" and "multivector" in mapping(given)  # servers support this in 1.40 and later
-    return _merge(
-        INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), mapping(given)
-    )
+    is_newer = index_type == "hfresh" and "multivector" in given  # servers support this in 1.40 and later
+    return _merge(INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), given)
 
 
 def _check_fixed(index_type: str, old: Document, new: Document) -> None:
