@@ -144,7 +144,7 @@ def _floats(pa: Any, content: bytes) -> Any:
 
 def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
     """Return the values of a property as an Arrow array. Date strings become timestamps."""
-    if _data_type(definition) not in PRIMITIVE_TYPES:
+    if definition["dataType"][0] not in PRIMITIVE_TYPES:
         values = [value and [reference["beacon"] for reference in value] for value in values]
     given = _type(pa, definition, pa.string())
     wanted = _type(pa, definition, pa.timestamp("us", "UTC"))
@@ -162,7 +162,7 @@ def _converted(definition: JsonObject, value: Any) -> Any:
         return [_converted(definition, item) for item in value]
     if value is None:
         return None
-    kind = _data_type(definition).removesuffix("[]")
+    kind = definition["dataType"][0].removesuffix("[]")
     if kind == "date":
         return _microseconds(value)
     if kind == "number":
@@ -187,7 +187,7 @@ def _microseconds(date: str) -> int:
 
 def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
     """Return the Arrow type of a property. `date` is the Arrow type to use for dates."""
-    name = _data_type(definition)
+    name = definition["dataType"][0]
     if name not in PRIMITIVE_TYPES:
         return pa.list_(pa.string())  # the beacons of references
     kind = name.removesuffix("[]")
@@ -210,8 +210,3 @@ def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
             ),
         }.get(kind, pa.string())
     return pa.list_(result) if name.endswith("[]") else result
-
-
-def _data_type(definition: JsonObject) -> str:
-    names: list[str] = definition["dataType"]
-    return names[0]

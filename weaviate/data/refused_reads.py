@@ -45,30 +45,20 @@ def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flo
 def read_with_fallback(
     connection: BaseConnection, read: Callable[..., Flow[JsonObject | None]], include: str | None, tenant: str | None
 ) -> Flow[JsonObject | None]:
-    """Read one object with `read(include=include)`. If the REST API refuses its vectors, fetch them with a message."""
-    try:
-        return (yield from read(include=include))
-    except UnexpectedStatusCodeException as error:
-        return (yield from _vectors_after_refusal(connection, read, include, tenant, error))
+    """Read one object with `read(include=include)`. If the REST API refuses its vectors, fetch them with a message.
 
-
-def _vectors_after_refusal(
-    connection: BaseConnection,
-    read: Callable[[], Flow[JsonObject | None]],
-    include: str | None,
-    tenant: str | None,
-    refusal: UnexpectedStatusCodeException,
-) -> Flow[JsonObject | None]:
-    """Read an object again after the REST API denied `include="vector"`, and fetch its vectors over the message API.
-
-    `refusal` is the error of the first read. It is raised if it has another cause, or if the fallback fails too.
+    The error of the first read is raised if it has another cause, or if the fallback fails too.
 
     For any `include`, the REST API requires the permission to read the class. A message only requires the permission to
     read data:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_objects.go#L166-L178
     """
-    if not (include == "vector" and refusal.status_code == 400 and is_forbidden(str(refusal))):
-        raise refusal
+    try:
+        return (yield from read(include=include))
+    except UnexpectedStatusCodeException as error:
+        if not (include == "vector" and error.status_code == 400 and is_forbidden(str(error))):
+            raise
+        refusal = error
     for _ in range(RACES):  # another program may write the object between the two requests
         if (found := (yield from read())) is None:
             return None
