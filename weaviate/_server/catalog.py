@@ -23,7 +23,7 @@ from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
 from weaviate.connect.header_functions import SENDER
-from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
+from weaviate.connect.operations import decode_object, expect, found_object, object_or_none, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.types import is_object
@@ -67,12 +67,7 @@ def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None
     its own version of the definition, which is the version that it uses for queries.
     """
     response = yield operations.schema_objects_get.build(name, consistency=None if from_leader else False)
-    return _definition_in(response, name)
-
-
-def _definition_in(response: Response, name: str) -> JsonObject | None:
-    expect(response, f"Get class {name}", 200, 404)
-    return None if response.status_code == 404 else decode_object(response, f"Get class {name}")
+    return found_object(response, f"Get class {name}")
 
 
 def _request_class(name: str, *, node_first: bool) -> Flow[Response]:
@@ -124,7 +119,7 @@ def look_up_class(name: str, *, follows_alias: bool = True, node_first: bool = F
     With `follows_alias`, a name that is not found is also looked up as an alias.
     """
     try:
-        definition = _definition_in((yield from _request_class(name, node_first=node_first)), name)
+        definition = found_object((yield from _request_class(name, node_first=node_first)), f"Get class {name}")
     except UnexpectedStatusCodeException as error:
         if not is_hidden(error):
             raise
@@ -148,7 +143,7 @@ def _behind_alias(name: str) -> Flow[ClassLookUp]:
 
 def find_class_for_query(name: str) -> Flow[JsonObject | None]:
     """Return the definition of a class as `find_class` does, but ask the leader only if the node lacks the class."""
-    return _definition_in((yield from _request_class(name, node_first=True)), name)
+    return found_object((yield from _request_class(name, node_first=True)), f"Get class {name}")
 
 
 def visible_class(name: str, *, node_first: bool = False) -> Flow[JsonObject | None]:

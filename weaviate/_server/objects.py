@@ -15,7 +15,7 @@ from weaviate._server.catalog import ClassNotLoadedError, reading_context, visib
 from weaviate._server.error_texts import EXISTS, lower_limit
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import decode_object, expect, found_object
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -121,16 +121,6 @@ def scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:
     if class_name is not None:
         return operation
     return operations.amended(operation, path=operation.path.replace("/{className}", ""))
-
-
-def found_object(response: Response, context: str) -> JsonObject | None:
-    """Return the object in a response, or None for status 404.
-
-    Any other error status is raised, with `context` at the start of the message.
-    """
-    if expect(response, context, 200, 404).status_code == 404:
-        return None
-    return decode_object(response, context)
 
 
 # List the objects of a class page by page, in the order of their uuids.

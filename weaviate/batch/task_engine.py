@@ -65,8 +65,7 @@ class TaskEngine(Engine):
         self._warn_if_stopped()
         with self._flush(in_callback=asyncio.current_task() in self._tasks) as is_done:
             await self._wait(is_done, until)
-        counts = self.queue.snapshot()
-        return counts.pending + counts.sent
+        return self.queue.number_unfinished()
 
     async def flush_after(self, error: BaseException) -> None:
         """Flush for a limited time after the exception `error`, and then mark all unfinished items as failed."""

@@ -83,8 +83,7 @@ class ThreadEngine(Engine):
         self._warn_if_stopped()
         with self._flush(in_callback=self._is_delivering) as is_done:
             self._wait(is_done, until)
-        counts = self.queue.snapshot()
-        return counts.pending + counts.sent
+        return self.queue.number_unfinished()
 
     def flush_after(self, error: BaseException) -> None:
         """Flush for a limited time after the exception `error`, and then mark all unfinished items as failed."""

@@ -197,6 +197,16 @@ def decode_object(response: Response, context: str) -> dict[str, Any]:
     raise ResponseCannotBeDecodedException(context, response)
 
 
+def found_object(response: Response, context: str) -> dict[str, Any] | None:
+    """Return the object in a response, or None for status 404.
+
+    Any other error status is raised, with `context` at the start of the message.
+    """
+    if expect(response, context, 200, 404).status_code == 404:
+        return None
+    return decode_object(response, context)
+
+
 def object_or_none(response: Response) -> dict[str, Any] | None:
     """Return the JSON object of a response with any status, or None if the body is something else."""
     try:

@@ -12,8 +12,7 @@ from weaviate._core.objects import as_array, with_default_vector, with_each_vect
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.hidden_expiry import expiry_for, living_objects
-from weaviate._server.objects import found_object
-from weaviate.connect.operations import amended
+from weaviate.connect.operations import amended, found_object
 from weaviate.data.refused_reads import read_with_fallback, unless_refused
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import TypedClass, is_object
