@@ -116,5 +116,5 @@ def _renewed(settings: Any, connection: Any) -> Any:
         settings = replace(settings, send=type(api)(connection).execute)
     if settings.validation is not None:
         catalog = import_module("weaviate._server.catalog").Catalog.of(connection)
-        settings = replace(settings, validation=type(settings.validation)(connection.apis, catalog))
+        settings = replace(settings, validation=type(settings.validation)(catalog))
     return settings

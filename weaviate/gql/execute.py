@@ -13,7 +13,6 @@ from weaviate._server.catalog import Catalog, read_vector_names
 from weaviate.connect import operations
 from weaviate.connect.flow import OneDeadline
 from weaviate.connect.operations import decode_object
-from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import (
     QueryValueError,
@@ -22,7 +21,7 @@ from weaviate.exceptions import (
     WeaviateGraphQLError,
 )
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
-from weaviate.gql.document import parse_document, print_node
+from weaviate.gql.document import fields_of, parse_document, print_node, selections
 from weaviate.types import printable
 
 if TYPE_CHECKING:
@@ -59,13 +58,7 @@ class QuerySettings:
     send: SendQuery | None = None
 
     @classmethod
-    def of(
-        cls,
-        config: Config,
-        query_types: ModuleType | None,
-        send: SendQuery | None = None,
-        catalog: Catalog | None = None,
-    ) -> QuerySettings:
+    def of(cls, config: Config, query_types: ModuleType | None, send: SendQuery, catalog: Catalog) -> QuerySettings:
         """Return the settings for a client's `Config` and its `query_types`, which replace the built-in tables."""
         level = config.validation
         tables = None if query_types is None else cast("QueryTables", query_types.tables)
@@ -74,7 +67,7 @@ class QuerySettings:
         if level == "schema":
             from weaviate.gql.validation import SchemaCheck
 
-            validation = SchemaCheck(catalog.apis, catalog) if catalog else SchemaCheck(ServerApis())
+            validation = SchemaCheck(catalog)
         return cls(checker, config.raise_graphql_errors, validation, send)
 
 
@@ -167,11 +160,8 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
 
 def _class_names(query: QueryLike) -> list[str]:
     """Return the classes that a query reads: the names of the fields inside `Get` and `Aggregate`."""
-    nodes: list[Any] = list(query.ast().definitions)
-    for _ in range(2):
-        parents = [node for node in nodes if getattr(node, "selection_set", None)]
-        nodes = [child for parent in parents for child in parent.selection_set.selections]
-    return list(dict.fromkeys(node.name.value for node in nodes if node.kind == "field"))
+    roots = (root for definition in query.ast().definitions for root in selections(definition))
+    return list(dict.fromkeys(node.name.value for root in roots for node in fields_of(root)))
 
 
 def _refuse(mistakes: list[str]) -> None:

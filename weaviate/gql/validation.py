@@ -50,7 +50,6 @@ if TYPE_CHECKING:
     from graphql.language import ValueNode
 
     from weaviate.connect.flow import Flow
-    from weaviate.connect.server_apis import ServerApis
     from weaviate.types import JsonObject
 else:
     __getattr__ = former_names(__name__)
@@ -124,8 +123,8 @@ class SchemaCheck:
     The schema is fetched again if a query is invalid, after the client changed the schema, and when the cache expires.
     """
 
-    def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
-        self._catalog = catalog or Catalog(apis)
+    def __init__(self, catalog: Catalog) -> None:
+        self._catalog = catalog
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[str]]:
         """Validate a query and return up to five error messages. `fresh` bypasses the cached schema."""
