@@ -21,7 +21,7 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.generated_api import GeneratedApi, GeneratedParts
 from weaviate.connect.header_functions import check_given_headers
 from weaviate.connect.message_tables import message_tables
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import found_object
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts, Transport, only_forwards
 from weaviate.exceptions import WeaviateConnectionError
@@ -379,10 +379,7 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
 
     def get_open_id_configuration(self) -> JsonObject | None:
         """Return the OpenID Connect configuration of the server, or None if the server has none."""
-        response = self._connection.send(startup.OPENID)
-        if response.status_code == 404:
-            return None
-        return decode_object(expect(response, "Meta endpoint", 200), "Meta endpoint")
+        return found_object(self._connection.send(startup.OPENID), "Meta endpoint")
 
     def close(self) -> None:
         """Close all connections. A client in a `with` statement does it at the end."""

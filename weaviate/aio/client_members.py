@@ -11,7 +11,7 @@ from weaviate.client import BaseClient, RestT_co, TransportT
 from weaviate.connect import startup
 from weaviate.connect.connection import AsyncConnection, AsyncRestTransport
 from weaviate.connect.generated_api import AsyncGeneratedApi
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import found_object
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
 
@@ -152,10 +152,7 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
 
     async def get_open_id_configuration(self) -> JsonObject | None:
         """Return the OpenID Connect configuration of the server, or None if the server has none."""
-        response = await self._connection.send(startup.OPENID)
-        if response.status_code == 404:
-            return None
-        return decode_object(expect(response, "Meta endpoint", 200), "Meta endpoint")
+        return found_object(await self._connection.send(startup.OPENID), "Meta endpoint")
 
     async def close(self) -> None:
         """Close all connections. A client in a `with` statement does it at the end."""

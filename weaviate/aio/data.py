@@ -132,8 +132,7 @@ class AsyncDataObject:
     """
 
     def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
-        connection = connection.with_messages(use_messages)
-        self._connection = connection
+        self._connection = connection.with_messages(use_messages)
 
     @resource
     def reference(self) -> AsyncReference:
@@ -432,9 +431,8 @@ class AsyncDataObject:
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=batch_size,
-            after="" if after is None else get_valid_uuid(after),
-            include=objects.include_value(include, "include"),
         )
+        cursor.start("" if after is None else get_valid_uuid(after), objects.include_value(include, "include"))
         return self._iterate(cursor)
 
     async def _iterate(self, cursor: Cursor) -> AsyncIterator[Any]:

@@ -37,14 +37,10 @@ class Cluster:
         """
         check_type(output, str | None, "output")
         if class_name is None:
-            return cast(
-                "responses.ListOf[responses.NodeStatus]",
-                self._connection.run(_nodes(operations.nodes_get.build(output=output))),
-            )
-        return cast(
-            "responses.ListOf[responses.NodeStatus]",
-            self._connection.run(_nodes(operations.nodes_get_class.build(class_name_of(class_name), output=output))),
-        )
+            operation = operations.nodes_get.build(output=output)
+        else:
+            operation = operations.nodes_get_class.build(class_name_of(class_name), output=output)
+        return cast("responses.ListOf[responses.NodeStatus]", self._connection.run(_nodes(operation)))
 
 
 def _nodes(operation: Operation[Any]) -> Flow[list[JsonObject]]:

@@ -56,8 +56,7 @@ class DataObject:
     """
 
     def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
-        connection = connection.with_messages(use_messages)
-        self._connection = connection
+        self._connection = connection.with_messages(use_messages)
 
     @resource
     def reference(self) -> Reference:
