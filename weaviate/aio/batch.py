@@ -13,7 +13,7 @@ from weaviate._core.uuids import random_uuid
 from weaviate._server.hidden_expiry import warn_of_early_expiry
 from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
-from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
+from weaviate.batch.crud_batch import BatchResponse
 from weaviate.batch.failures import report_failures
 from weaviate.batch.items import beacon_uuids, content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
@@ -25,7 +25,7 @@ from weaviate.batch.settings import (
     BatchSettings,
     WeaviateErrorRetryConf,
 )
-from weaviate.batch.state import BatchState, default_creation_time
+from weaviate.batch.state import SEE_FAILED, BatchState, default_creation_time
 from weaviate.batch.task_engine import TaskEngine
 from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
@@ -503,7 +503,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         Warnings.manual_batching()
         results = await self._engine.send_all(kind)
         self._blocks.flushed()
-        self._engine.raise_errors(_SEE_FAILED)
+        self._engine.raise_errors(SEE_FAILED)
         return results
 
     async def flush(self, timeout: float | None = None) -> int | None:
@@ -591,28 +591,3 @@ class AsyncBatch(BatchState[TaskEngine]):
             self._engine.drop_request_errors()
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
-
-    def _raise_before_adding(
-        self, engine: TaskEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
-    ) -> None:
-        """Raise the pending error of an earlier request or callback, and record the item being added as failed.
-
-        Adding an item with one of `keys` later removes that failure. Nothing is raised or recorded if a `BatchError` at
-        the end of the block will report the earlier failures.
-        """
-        try:
-            self._raise_errors(engine, _NOT_ADDED)
-        except Exception as error:
-            reason = f"not sent, because the call that added it raised an earlier error ({type(error).__name__})"
-            engine.queue.refuse(kind, name, uuid, tenant, payload, reason, *keys)
-            raise
-
-    def _raise_errors(self, engine: TaskEngine, hint: str = _SEE_FAILED) -> None:
-        """Raise the first pending error of an earlier request or callback, with `hint` added to its message.
-
-        Inside a `with` block that has `raise_on_error`, errors of requests are discarded instead, because a
-        `BatchError` reports their items at the end of the block.
-        """
-        if engine.errors and engine.settings.raise_on_error and self._blocks.is_in_block(engine):
-            engine.drop_request_errors()
-        engine.raise_errors(hint)

@@ -21,7 +21,7 @@ from weaviate.batch.settings import (
     BatchSettings,
     WeaviateErrorRetryConf,
 )
-from weaviate.batch.state import BatchState, default_creation_time
+from weaviate.batch.state import SEE_FAILED, BatchState, default_creation_time
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.blank_texts import warn_of_blank_texts
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
@@ -51,9 +51,6 @@ if TYPE_CHECKING:
 __all__ = ["MAX_BYTES", "Batch", "BatchResponse", "Shard", "WeaviateErrorRetryConf"]
 
 BatchResponse: TypeAlias = list[dict[str, Any]]
-
-_SEE_FAILED = "See batch.failed_objects and batch.failed_references for what was not stored."
-_NOT_ADDED = f"{_SEE_FAILED} The item of this call was not added. It is listed there until you add it again."
 
 
 class Batch(BatchState[ThreadEngine]):
@@ -523,7 +520,7 @@ class Batch(BatchState[ThreadEngine]):
         Warnings.manual_batching()
         results = self._engine.send_all(kind)
         self._blocks.flushed()
-        self._engine.raise_errors(_SEE_FAILED)
+        self._engine.raise_errors(SEE_FAILED)
         return results
 
     def flush(self, timeout: float | None = None) -> int | None:
@@ -611,28 +608,3 @@ class Batch(BatchState[ThreadEngine]):
             self._engine.drop_request_errors()
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
-
-    def _raise_before_adding(
-        self, engine: ThreadEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
-    ) -> None:
-        """Raise the pending error of an earlier request or callback, and record the item being added as failed.
-
-        Adding an item with one of `keys` later removes that failure. Nothing is raised or recorded if a `BatchError` at
-        the end of the block will report the earlier failures.
-        """
-        try:
-            self._raise_errors(engine, _NOT_ADDED)
-        except Exception as error:
-            reason = f"not sent, because the call that added it raised an earlier error ({type(error).__name__})"
-            engine.queue.refuse(kind, name, uuid, tenant, payload, reason, *keys)
-            raise
-
-    def _raise_errors(self, engine: ThreadEngine, hint: str = _SEE_FAILED) -> None:
-        """Raise the first pending error of an earlier request or callback, with `hint` added to its message.
-
-        Inside a `with` block that has `raise_on_error`, errors of requests are discarded instead, because a
-        `BatchError` reports their items at the end of the block.
-        """
-        if engine.errors and engine.settings.raise_on_error and self._blocks.is_in_block(engine):
-            engine.drop_request_errors()
-        engine.raise_errors(hint)

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.batch.blocks import Block
+    from weaviate.batch.payloads import Kind
     from weaviate.batch.results import BatchSnapshot, FailedItem
     from weaviate.batch.settings import BatchSettings
     from weaviate.batch.task_engine import TaskEngine
@@ -20,6 +21,9 @@ if TYPE_CHECKING:
     from weaviate.types import ConsistencyLevel, JsonObject
 
 EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
+
+SEE_FAILED = "See batch.failed_objects and batch.failed_references for what was not stored."
+_NOT_ADDED = f"{SEE_FAILED} The item of this call was not added. It is listed there until you add it again."
 
 
 class BatchState(Generic[EngineT]):
@@ -190,6 +194,31 @@ class BatchState(Generic[EngineT]):
     def recommended_num_references(self) -> int | None:
         """The number of references that currently fills a request, or None if `batch_size` is None."""
         return None if self.batch_size is None else self._engine.sizer.size("reference")
+
+    def _raise_before_adding(
+        self, engine: EngineT, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
+    ) -> None:
+        """Raise the pending error of an earlier request or callback, and record the item being added as failed.
+
+        Adding an item with one of `keys` later removes that failure. Nothing is raised or recorded if a `BatchError` at
+        the end of the block will report the earlier failures.
+        """
+        try:
+            self._raise_errors(engine, _NOT_ADDED)
+        except Exception as error:
+            reason = f"not sent, because the call that added it raised an earlier error ({type(error).__name__})"
+            engine.queue.refuse(kind, name, uuid, tenant, payload, reason, *keys)
+            raise
+
+    def _raise_errors(self, engine: EngineT, hint: str = SEE_FAILED) -> None:
+        """Raise the first pending error of an earlier request or callback, with `hint` added to its message.
+
+        Inside a `with` block that has `raise_on_error`, errors of requests are discarded instead, because a
+        `BatchError` reports their items at the end of the block.
+        """
+        if engine.errors and engine.settings.raise_on_error and self._blocks.is_in_block(engine):
+            engine.drop_request_errors()
+        engine.raise_errors(hint)
 
 
 def default_creation_time(connection: BaseConnection) -> float:

@@ -32,14 +32,10 @@ _REQUIRED = {
 }
 
 
-class ConfigBuilder:
-    """A builder that configures and starts a classification. Every `with_*` method changes the builder and returns it.
+class BaseConfigBuilder:
+    """The members that `ConfigBuilder` and `AsyncConfigBuilder` share: all but `do`."""
 
-    Filters have the same form as in queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
-    """
-
-    def __init__(self, connection: Connection, classification: object) -> None:  # noqa: ARG002 - v3 has the argument
-        self._connection = connection
+    def __init__(self) -> None:
         self._config: JsonObject = {}
         self._wait = False
 
@@ -101,24 +97,39 @@ class ConfigBuilder:
             raise TypeError(f"settings must be a dict, {type_name(settings)} was given")
         return self._merge("settings", settings)
 
-    def do(self) -> JsonObject:
-        """Start the classification, and return it with its status.
-
-        Raises `ValueError` if a required setting is missing.
-        """
-        for key, method in _REQUIRED.items():
-            if not self._config.get(key):
-                raise ValueError(f"the classification has no {key}: call {method}")
-        if self._config["type"] == "knn" and "k" not in self._config.get("settings", {}):
-            raise ValueError("the classification of type knn has no k: call with_k")
-        return self._connection.run(_start_classification(self._config, wait=self._wait))
-
     def _filter(self, key: str, where_filter: Any) -> Self:
         return self._merge("filters", {key: {} if where_filter == {} else rest_where(where_filter, "where_filter")})
 
     def _merge(self, key: str, more: AnyDict) -> Self:
         self._config[key] = {**self._config.get(key, {}), **more}
         return self
+
+
+class ConfigBuilder(BaseConfigBuilder):
+    """A builder that configures and starts a classification. Every `with_*` method changes the builder and returns it.
+
+    Filters have the same form as in queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
+    """
+
+    def __init__(self, connection: Connection, classification: object) -> None:  # noqa: ARG002 - v3 has the argument
+        super().__init__()
+        self._connection = connection
+
+    def do(self) -> JsonObject:
+        """Start the classification, and return it with its status.
+
+        Raises `ValueError` if a required setting is missing.
+        """
+        _check_complete(self._config)
+        return self._connection.run(_start_classification(self._config, wait=self._wait))
+
+
+def _check_complete(config: JsonObject) -> None:
+    for key, method in _REQUIRED.items():
+        if not config.get(key):
+            raise ValueError(f"the classification has no {key}: call {method}")
+    if config["type"] == "knn" and "k" not in config.get("settings", {}):
+        raise ValueError("the classification of type knn has no k: call with_k")
 
 
 def _names(names: Sequence[str], argument: str) -> list[str]:
