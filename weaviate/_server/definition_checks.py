@@ -8,13 +8,16 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate_rest import settings
 
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import VECTOR_KEYS, checked_class, has_only_default_vector, merged, omit
+from weaviate._core.marks import marks_of, with_marks
 from weaviate._core.server_faults import LONG_TIME_TO_LIVE
-from weaviate._core.time_to_live import TimeToLive, check_duration, duration_text
+from weaviate._core.time_to_live import TimeToLive, check_duration, check_kept_duration, duration_text
 from weaviate._core.unknown_keys import unknown_keys, with_known_case
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from weaviate._core.unknown_keys import KeyTable
     from weaviate.connect.connection import BaseConnection
@@ -31,6 +34,42 @@ class DefinitionChecks:
         self._keys = _known_keys(connection.apis.rest_package)
         self._release = connection.apis.release
         self._warns = warns
+
+    def new_classes(self, definitions: Iterable[Mapping[str, Any]]) -> list[JsonObject]:
+        """Check the definitions of classes that are about to be created, and return them as they are sent."""
+        classes: list[JsonObject] = []
+        for item in map(checked_class, definitions):
+            self.check_ttl(item["class"], item)
+            self.warn(self.respelled(item), "Class", item["class"])
+            self.warn_of_long_ttl(item)
+            classes.append(item)
+        return classes
+
+    def wanted_classes(self, definitions: Iterable[Mapping[str, Any]]) -> list[JsonObject]:
+        """Check the definitions that a migration compares with the stored classes, and return them."""
+        classes = [checked_class(item) for item in definitions]
+        for item in classes:
+            self.check_ttl(item["class"], item)
+            # A comparison skips a key in another case, so that key warns. Only in this section does it take every key.
+            if item.get("objectTtlConfig"):
+                item["objectTtlConfig"] = self.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
+            self.warn(item, "Class", item["class"])
+            self.warn_of_long_ttl(item)
+        return classes
+
+    def changed_class(self, name: str, stored: JsonObject, changes: JsonObject) -> JsonObject:
+        """Check changes to the settings of a stored class, and return its definition with these changes."""
+        self.check_ttl(name, changes, stored)  # the time to live may be on already
+        self.warn(changes, "Class", name)
+        index = {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
+        if index and has_only_default_vector(stored):
+            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
+        definition = merged(stored, changes)
+        if "objectTtlConfig" in changes:
+            check_kept_duration(name, definition, stored)
+            self.warn_of_long_ttl(definition)
+        marks = marks_of(stored)
+        return with_marks(definition, marks) if marks else definition
 
     def check_ttl(self, name: str, given: Mapping[str, Any], stored: Mapping[str, Any] | None = None) -> None:
         """Raise `ValueError` if `given` turns on or changes a time to live with an unknown key and no duration.

@@ -164,8 +164,7 @@ class AsyncDataObject:
 
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
         """
-        given, uuid = await self._given(data_object, class_name, uuid)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = await self._given(data_object, class_name, uuid, tenant)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
@@ -199,8 +198,7 @@ class AsyncDataObject:
         class, only the properties that changed since it was read are sent, and changed references replace the stored
         references. Raises `UnexpectedStatusCodeException` if the object does not exist.
         """
-        given, uuid = await self._given(data_object, class_name, uuid, only_given=True)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = await self._given(data_object, class_name, uuid, tenant, only_given=True)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
@@ -236,8 +234,7 @@ class AsyncDataObject:
 
         To keep your vectors, the call first reads the stored vectors and the class definition.
         """
-        given, uuid = await self._given(data_object, class_name, uuid)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = await self._given(data_object, class_name, uuid, tenant)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
@@ -558,8 +555,7 @@ class AsyncDataObject:
 
         Nothing is stored. The server reports an object without a uuid as invalid.
         """
-        given, uuid = await self._given(data_object, class_name, uuid, is_stored=False)
-        tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = await self._given(data_object, class_name, uuid, None, is_stored=False)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         try:
             check_required(body["properties"], data_object, class_name)
@@ -572,11 +568,12 @@ class AsyncDataObject:
         data_object: object,
         class_name: ClassName | None,
         uuid: UUID | None,
+        tenant: str | None,
         *,
         only_given: bool = False,
         is_stored: bool = True,
-    ) -> tuple[Any, UUID | None]:
-        """Return the data to write and its uuid, if the uuid is known.
+    ) -> tuple[Any, UUID | None, str | None]:
+        """Return the data to write, its uuid if that is known, and its tenant.
 
         An object of a typed class is returned unchanged. A pydantic model, a file or a URL becomes a dict. If
         `class_name` is a typed class, the keys of a dict are converted to the server's property names.
@@ -589,4 +586,4 @@ class AsyncDataObject:
             given = await json_object_async(given, "data_object")
         if (names := row_names(class_name, self._connection)) and is_mapping(given):
             given = await self._connection.run(names.look_up_and_fit(given)) if is_stored else names.fit(given, None)
-        return given, uuid
+        return given, uuid, object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)

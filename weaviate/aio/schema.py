@@ -7,20 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of
-from weaviate._core.definitions import (
-    VECTOR_KEYS,
-    checked_class,
-    has_only_default_vector,
-    is_contained,
-    merged,
-    missing_references,
-    omit,
-    references_of,
-    without_references,
-)
-from weaviate._core.marks import marks_of, with_marks
-from weaviate._core.time_to_live import check_kept_duration
+from weaviate._core.arguments import check_type, class_name_of
+from weaviate._core.definitions import is_contained, missing_references, references_of, without_references
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
 from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_class, read_schema, with_aliases
@@ -97,7 +85,7 @@ class AsyncSchema:
         if "classes" not in document:
             hint = "; to create one class, call schema.create_class" if "class" in document else ""
             raise KeyError(f'schema.create takes {{"classes": [...]}}, but "classes" is missing{hint}')
-        await self._create([self._checked(definition) for definition in document["classes"]])
+        await self._create(document["classes"])
 
     async def create_class(self, schema_class: ClassSettings | AnyDict | str | PathLike[str]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are.
@@ -106,7 +94,7 @@ class AsyncSchema:
         cross-reference because the other class does not exist yet, the new class exists without that cross-reference,
         and the error names the cross-reference. To add it, create the other class and repeat the call.
         """
-        await self._create([self._checked(await json_object_async(schema_class, "schema_class"))])
+        await self._create([await json_object_async(schema_class, "schema_class")])
 
     async def delete_class(self, class_name: ClassName) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -147,19 +135,7 @@ class AsyncSchema:
         changes = checks.respelled(await json_object_async(config, "config"))
         checks.check_ttl(name, changes)
         stored = await self.get(name)
-        checks.check_ttl(name, changes, stored)
-        checks.warn(changes, "Class", name)
-        if has_only_default_vector(stored) and (
-            index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
-        ):
-            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
-        definition = merged(stored, changes)
-        if "objectTtlConfig" in changes:
-            check_kept_duration(name, definition, stored)
-            checks.warn_of_long_ttl(definition)
-        if marks := marks_of(stored):
-            definition = with_marks(definition, marks)
-        await self._connection.run(update_class(name, stored, definition))
+        await self._connection.run(update_class(name, stored, checks.changed_class(name, stored, changes)))
 
     async def diff(
         self,
@@ -304,32 +280,17 @@ class AsyncSchema:
         """
         return await self._connection.run(flow)
 
-    def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
-        checked = checked_class(definition)
-        checks = DefinitionChecks(self._connection, warns=self._check_keys)
-        checks.check_ttl(checked["class"], checked)
-        checks.warn(checks.respelled(checked), "Class", checked["class"])
-        checks.warn_of_long_ttl(checked)
-        return checked
-
     async def _wanted(
         self, wanted: object, rename: Mapping[str, str] | None, drop: Iterable[str], alias: bool
     ) -> list[WantedClass]:
         from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes, with_required
 
         definitions = listed_classes(await json_object_async(schema_source(wanted), "wanted"))
-        checks = DefinitionChecks(self._connection, warns=self._check_keys)
-        classes = [checked_class(item) for item in definitions]
-        for item in classes:
-            checks.check_ttl(item["class"], item)
-
-            if item.get("objectTtlConfig"):
-                item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
-            checks.warn(item, "Class", item["class"])
-            checks.warn_of_long_ttl(item)
+        classes = DefinitionChecks(self._connection, warns=self._check_keys).wanted_classes(definitions)
         return with_required(wanted_classes(classes, rename, drop, alias=alias), wanted)
 
-    async def _create(self, classes: list[JsonObject]) -> None:
+    async def _create(self, definitions: Iterable[Mapping[str, Any]]) -> None:
+        classes = DefinitionChecks(self._connection, warns=self._check_keys).new_classes(definitions)
         properties = [item for definition in classes for item in definition["properties"]]
         await self._connection.run(check_data_types(properties, {definition["class"] for definition in classes}))
         for index, definition in enumerate(classes):

@@ -93,8 +93,7 @@ class DataObject:
         >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'
         """
-        given, uuid = self._given(data_object, class_name, uuid)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = self._given(data_object, class_name, uuid, tenant)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
@@ -135,8 +134,7 @@ class DataObject:
         >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
         {'title': 'Currents', 'words': 3}
         """
-        given, uuid = self._given(data_object, class_name, uuid, only_given=True)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = self._given(data_object, class_name, uuid, tenant, only_given=True)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name, is_update=True)
         references |= pop_references(body["properties"], data_object, class_name)
@@ -172,8 +170,7 @@ class DataObject:
 
         To keep your vectors, the call first reads the stored vectors and the class definition.
         """
-        given, uuid = self._given(data_object, class_name, uuid)
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = self._given(data_object, class_name, uuid, tenant)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
@@ -515,8 +512,7 @@ class DataObject:
 
         Nothing is stored. The server reports an object without a uuid as invalid.
         """
-        given, uuid = self._given(data_object, class_name, uuid, is_stored=False)
-        tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
+        given, uuid, tenant = self._given(data_object, class_name, uuid, None, is_stored=False)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         try:
             check_required(body["properties"], data_object, class_name)
@@ -529,11 +525,12 @@ class DataObject:
         data_object: object,
         class_name: ClassName | None,
         uuid: UUID | None,
+        tenant: str | None,
         *,
         only_given: bool = False,
         is_stored: bool = True,
-    ) -> tuple[Any, UUID | None]:
-        """Return the data to write and its uuid, if the uuid is known.
+    ) -> tuple[Any, UUID | None, str | None]:
+        """Return the data to write, its uuid if that is known, and its tenant.
 
         An object of a typed class is returned unchanged. A pydantic model, a file or a URL becomes a dict. If
         `class_name` is a typed class, the keys of a dict are converted to the server's property names.
@@ -546,4 +543,4 @@ class DataObject:
             given = json_object(given, "data_object")
         if (names := row_names(class_name, self._connection)) and is_mapping(given):
             given = self._connection.run(names.look_up_and_fit(given)) if is_stored else names.fit(given, None)
-        return given, uuid
+        return given, uuid, object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)

@@ -6,20 +6,13 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, type_name
+from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate._core.definitions import (
-    VECTOR_KEYS,
-    checked_class,
-    has_only_default_vector,
     is_contained,
-    merged,
     missing_references,
-    omit,
     references_of,
     without_references,
 )
-from weaviate._core.marks import marks_of, with_marks
-from weaviate._core.time_to_live import check_kept_duration
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
 from weaviate._server.catalog import (
@@ -119,7 +112,7 @@ class Schema:
         if "classes" not in document:
             hint = "; to create one class, call schema.create_class" if "class" in document else ""
             raise KeyError(f'schema.create takes {{"classes": [...]}}, but "classes" is missing{hint}')
-        self._create([self._checked(definition) for definition in document["classes"]])
+        self._create(document["classes"])
 
     def create_class(self, schema_class: ClassSettings | AnyDict | str | PathLike[str]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are.
@@ -134,7 +127,7 @@ class Schema:
         >>> client.schema.exists("Article")
         True
         """
-        self._create([self._checked(json_object(schema_class, "schema_class"))])
+        self._create([json_object(schema_class, "schema_class")])
 
     def delete_class(self, class_name: ClassName) -> None:
         """Delete a class with all its objects. Does nothing if the class does not exist.
@@ -183,19 +176,7 @@ class Schema:
         changes = checks.respelled(json_object(config, "config"))
         checks.check_ttl(name, changes)
         stored = self.get(name)
-        checks.check_ttl(name, changes, stored)  # the time to live may be on already
-        checks.warn(changes, "Class", name)
-        if has_only_default_vector(stored) and (
-            index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
-        ):
-            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
-        definition = merged(stored, changes)
-        if "objectTtlConfig" in changes:
-            check_kept_duration(name, definition, stored)
-            checks.warn_of_long_ttl(definition)
-        if marks := marks_of(stored):
-            definition = with_marks(definition, marks)
-        self._connection.run(update_class(name, stored, definition))
+        self._connection.run(update_class(name, stored, checks.changed_class(name, stored, changes)))
 
     def diff(
         self,
@@ -350,32 +331,17 @@ class Schema:
         """
         return self._connection.run(flow)
 
-    def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
-        checked = checked_class(definition)
-        checks = DefinitionChecks(self._connection, warns=self._check_keys)
-        checks.check_ttl(checked["class"], checked)
-        checks.warn(checks.respelled(checked), "Class", checked["class"])
-        checks.warn_of_long_ttl(checked)
-        return checked
-
     def _wanted(
         self, wanted: object, rename: Mapping[str, str] | None, drop: Iterable[str], alias: bool
     ) -> list[WantedClass]:
         from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes, with_required
 
         definitions = listed_classes(json_object(schema_source(wanted), "wanted"))
-        checks = DefinitionChecks(self._connection, warns=self._check_keys)
-        classes = [checked_class(item) for item in definitions]
-        for item in classes:
-            checks.check_ttl(item["class"], item)
-            # A comparison skips a key in another case, so that key warns. Only in this section does it take every key.
-            if item.get("objectTtlConfig"):
-                item["objectTtlConfig"] = checks.respelled(item["objectTtlConfig"], "ObjectTtlConfig")
-            checks.warn(item, "Class", item["class"])
-            checks.warn_of_long_ttl(item)
+        classes = DefinitionChecks(self._connection, warns=self._check_keys).wanted_classes(definitions)
         return with_required(wanted_classes(classes, rename, drop, alias=alias), wanted)
 
-    def _create(self, classes: list[JsonObject]) -> None:
+    def _create(self, definitions: Iterable[Mapping[str, Any]]) -> None:
+        classes = DefinitionChecks(self._connection, warns=self._check_keys).new_classes(definitions)
         properties = [item for definition in classes for item in definition["properties"]]
         self._connection.run(check_data_types(properties, {definition["class"] for definition in classes}))
         for index, definition in enumerate(classes):
