@@ -13,7 +13,7 @@ from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError
-from weaviate.files.sources.header_detection import Header, check_chosen_columns, find_header, has_columns
+from weaviate.files.sources.header_detection import Header, find_header, selects_from
 from weaviate.files.values.cell_formats import TypedCell
 
 if TYPE_CHECKING:
@@ -159,10 +159,8 @@ def find_sheet_header(
         header = None
         with suppress(FileError):
             header = find_sheet_header(path, name, skip_lines, renamed, None)
-        if header and has_columns(header, columns):
+        if header and selects_from(header, columns, renamed):
             return header
-        if header:
-            check_chosen_columns(header, columns, renamed)
         return Header(skip_lines or 0, list(columns))
     rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
     return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])

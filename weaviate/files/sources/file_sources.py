@@ -14,7 +14,7 @@ from weaviate.files.sources.base_source import SURVEYED_ROWS, Part, Source, surv
 from weaviate.files.sources.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.sources.excel_sheets import find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.sources.exported_schema import read_classes, schema_path
-from weaviate.files.sources.header_detection import check_chosen_columns, has_columns
+from weaviate.files.sources.header_detection import selects_from
 from weaviate.files.sources.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.sources.json_records import check_single_object, json_records
 from weaviate.files.sources.table_sources import ParquetSource
@@ -202,10 +202,8 @@ def _find_csv_layout(file: _TextFile, options: FileOptions, properties: Collecti
         layout = None
         with suppress(FileError), file.open(in_advance=True) as text:
             layout = find_layout(text, {**options, "columns": None}, properties)
-        if layout and has_columns(layout.header, columns):
+        if layout and selects_from(layout.header, columns, options.get("rename") or {}):
             return layout
-        if layout:
-            check_chosen_columns(layout.header, columns, options.get("rename") or {})
     with file.open(in_advance=True) as text:
         return find_layout(text, options, properties)
 

@@ -59,33 +59,30 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
     return Header(line, _names(cells, line, renamed))
 
 
-def has_columns(header: Header, columns: Sequence[str]) -> bool:
+def selects_from(header: Header, columns: Sequence[str], renamed: Collection[str]) -> bool:
     """Return True if a header has all the names in the option `columns`, so that the option selects from them.
 
     Otherwise the file has no header, and the option names its columns. A line with a single cell is never taken for a
     header, because a list of words may begin with the word that names its column.
-    """
-    names = set(map(name_key, header.names))
-    return len(header.names) > 1 and names.issuperset(map(name_key, columns))
 
-
-def check_chosen_columns(header: Header, columns: Sequence[str], renamed: Collection[str]) -> None:
-    """Raise `FileError` if `columns` is meant to select from this header, but has a name that the header lacks.
-
-    That is the case if the header has some of the names or a similar one, and `columns` can't name all columns of the
-    file, because their numbers differ. It is also the case if `renamed` has a name that `columns` lacks, which only a
-    header can have.
+    Raises `FileError` if `columns` is meant to select from this header, but has a name that the header lacks. That is
+    the case if the header has some of the names or a similar one, and `columns` can't name all columns of the file,
+    because their numbers differ. It is also the case if `renamed` has a name that `columns` lacks, which only a header
+    can have.
     """
     names = set(map(name_key, header.names))
     unknown = [name for name in columns if name_key(name) not in names]
+    if not unknown:
+        return len(header.names) > 1
     width = _used_width(["" if is_unnamed(name) else name for name in header.names])
-    if not unknown or len(columns) in range(width, len(header.names) + 1):
-        return
+    if len(columns) in range(width, len(header.names) + 1):
+        return False
     hint = did_you_mean(unknown[0], header.names)
     needs_header = not set(map(name_key, renamed)) <= set(map(name_key, columns))
     if len(unknown) < len(columns) or (hint and len(columns) < width) or needs_header:
         problem = f"columns: the file has no column {unknown[0]!r}{hint or '.'}"
         raise FileError(f"{problem} It has {', '.join(header.names) or 'none'}")
+    return False
 
 
 def _used_width(cells: Sequence[str]) -> int:
