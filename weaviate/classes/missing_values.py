@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import properties_by_name
-from weaviate._query.conditions import combined, condition
+from weaviate._query.conditions import VALUE_KEYS, has_any_value
 from weaviate._query.stages import QueryApi
 from weaviate._server.objects import Pager
 from weaviate._server.schema_calls import active_tenants
@@ -27,11 +27,6 @@ if TYPE_CHECKING:
 
 _SAMPLE = 100
 _MOST_TENANTS = 10
-_ZEROS: dict[str, JsonObject] = {
-    "int": {"valueInt": 0},
-    "number": {"valueNumber": 0},
-    "date": {"valueDate": "1970-01-01T00:00:00Z"},
-}
 
 LOG = logging.getLogger("weaviate")
 
@@ -109,10 +104,10 @@ class MissingValues:
         if len(sources) != 1:
             return None
         item = stored[sources[0]]
-        zero = _ZEROS.get(item["dataType"][0])
-        if zero is None or not (item.get("indexFilterable") or item.get("indexRangeFilters")):
+        data_type = item["dataType"][0]
+        if data_type not in VALUE_KEYS or not (item.get("indexFilterable") or item.get("indexRangeFilters")):
             return None
-        return combined("Or", *(condition(item["name"], side, **zero) for side in ("LessThan", "GreaterThanEqual")))
+        return has_any_value(item["name"], data_type)
 
     def _renamed(self, value: Any, prefix: str = "") -> Any:
         """Return a stored value with the names that its properties have after the migration."""
