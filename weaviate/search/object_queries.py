@@ -223,9 +223,6 @@ class GetTranslation:
     def _calls(self) -> ModuleCalls:
         return ModuleCalls(self._scope, self._selected.request(0)[0], self._tables)
 
-    def _send_once(self, message: AnyDict) -> Flow[JsonObject]:
-        return search(message, self._tables)
-
     def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
         """Answer the query.
 
@@ -347,16 +344,16 @@ class GetTranslation:
         """
         try:
             if not self._inputs:
-                return (yield from self._send_once(message))
+                return (yield from search(message, self._tables))
             names = self._inputs["nonRefProperties"]
             references = self._inputs.get("refProperties", ())
             properties = with_properties(message["properties"], names, references)
-            return (yield from self._send_once({**message, "properties": properties}))
+            return (yield from search({**message, "properties": properties}, self._tables))
         except RefusedCall as refused:
             if "generative" not in message:
                 raise
             error = generation_error(refused)
-            reply = yield from self._send_once({**message, "generative": None})
+            reply = yield from search({**message, "generative": None}, self._tables)
             return {**reply, "generativeError": error}
         except ReplyTooLargeError:
             if not message.keys().isdisjoint({"boost", "generative", "groupBy", "rerank"}):
@@ -368,7 +365,7 @@ class GetTranslation:
         metadata: JsonObject = message.get("metadata") or {}
         vectors = {key: metadata[key] for key in metadata if key in _VECTORS}
         others = {key: metadata[key] for key in metadata if key not in _VECTORS}
-        reply = yield from self._send_once({**message, "properties": {}, "metadata": {**others, "uuid": True}})
+        reply = yield from search({**message, "properties": {}, "metadata": {**others, "uuid": True}}, self._tables)
         selected = {"properties": message["properties"], "metadata": {**vectors, "uuid": True}}
         found = yield from self._objects([result.uuid for result in reply["results"]], selected, in_halves=True)
         kept: list[FoundObject] = [result for result in reply["results"] if result.uuid in found]
@@ -445,7 +442,7 @@ class GetTranslation:
         """
         if not limits[0] and needs_embedding(self._arguments):
             # Find out the server's default limit with a query that has no search, so the text is embedded only once.
-            reply = yield from self._send_once({**self._scope, "properties": {}})
+            reply = yield from search({**self._scope, "properties": {}}, self._tables)
             limits = [len(reply["results"])]
         elif not limits[0]:
             found = yield from self._find_uuids(limits, offset=self._offset)
@@ -482,7 +479,7 @@ class GetTranslation:
     def _fetch(self, uuids: list[str], **more: Unpack[messages.SearchRequest]) -> Flow[list[FoundObject]]:
         """Fetch the objects with these uuids in one message. `more` adds or overrides fields of the message."""
         common = {"limit": len(uuids), "filters": uuid_filter(uuids), "properties": {}, "metadata": {"uuid": True}}
-        reply = yield from self._send_once({**self._scope, **common, **more})
+        reply = yield from search({**self._scope, **common, **more}, self._tables)
         return list(reply["results"])
 
     def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:

@@ -158,15 +158,11 @@ class Translation:
         self._document = document
         self._roots = selected_fields(document, variables or {}, operation_name, tables).of_any().fields
         self._queries = {root.key: _translate(root) for root in self._roots}
-        self._traits = self._find_traits()
-        self.is_paid = any(
-            isinstance(query, GetTranslation) and query.is_paid
-            for root in self._queries.values()
-            for query in root.values()
-        )
-
-    def _find_traits(self) -> set[str]:
         queries = [query for root in self._queries.values() for query in root.values()]
+        self._traits = self._find_traits(queries)
+        self.is_paid = any(isinstance(query, GetTranslation) and query.is_paid for query in queries)
+
+    def _find_traits(self, queries: list[_Query]) -> set[str]:
         gets = [query.traits() for query in queries if isinstance(query, GetTranslation)]
         traits = {trait for each in gets for trait, applies in each.items() if applies}
         if len(queries) != 1 or isinstance(queries[0], QueryValueError):
