@@ -81,7 +81,7 @@ class Queries:
         short, vectors = extract_vectors(text)
         try:
             document = self.documents.get(short) or self._parse(text, short)
-            return _execute(self.schema, document, Root(self.server), variables, operation, vectors)
+            return self._execute(document, variables, operation, vectors)
         except InvalidQuery as invalid:
             return {"errors": [{**_formatted(error), "path": None} for error in invalid.errors]}
         except RecursionError:
@@ -117,37 +117,31 @@ class Queries:
         self.documents[short] = document
         return document
 
+    def _execute(
+        self, document: DocumentNode, variables: Mapping[str, Any], operation: str | None, vectors: list[list[float]]
+    ) -> dict[str, Any]:
+        """Execute a parsed query, and return the response. `vectors` replace the placeholders in its arguments."""
+        executed = execute_sync(
+            self.schema,
+            document,
+            Root(self.server),
+            vectors,
+            dict(variables),
+            operation,
+            field_resolver=_resolve,
+            type_resolver=lambda value, _info, _type: value.type_name,
+        )
+        errors = [_formatted(error) for error in executed.errors or ()]
+        if executed.data is None and errors and errors[0]["path"] is None:
+            return {"errors": errors}
+        data = _plain_numbers(executed.data)
+        return {"data": data, "errors": errors} if errors else {"data": data}
+
 
 def _formatted(error: GraphQLError) -> dict[str, Any]:
     """Format a GraphQL error as the server does, with `locations`, `message` and `path`."""
     locations = [{"line": each.line, "column": each.column} for each in error.locations or ()]
     return {"locations": locations, "message": error.message, "path": error.path}
-
-
-def _execute(
-    schema: GraphQLSchema,
-    document: DocumentNode,
-    root: Root,
-    variables: Mapping[str, Any],
-    operation: str | None,
-    vectors: list[list[float]],
-) -> dict[str, Any]:
-    """Execute a parsed query, and return the response. `vectors` replace the placeholders in its arguments."""
-    executed = execute_sync(
-        schema,
-        document,
-        root,
-        vectors,
-        dict(variables),
-        operation,
-        field_resolver=_resolve,
-        type_resolver=lambda value, _info, _type: value.type_name,
-    )
-    errors = [_formatted(error) for error in executed.errors or ()]
-    if executed.data is None and errors and errors[0]["path"] is None:
-        return {"errors": errors}
-    data = _plain_numbers(executed.data)
-    return {"data": data, "errors": errors} if errors else {"data": data}
 
 
 def _resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> Any:

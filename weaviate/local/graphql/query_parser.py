@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import (
     GraphQLError,
-    Node,
     NullValueNode,
     OperationDefinitionNode,
     OperationType,
@@ -56,10 +55,7 @@ def parse_query(schema: GraphQLSchema, query: str) -> DocumentNode:
     except GraphQLError as error:
         raise InvalidQuery(error) from error
     if re.search(r"\{\s*\}|null", query):
-        newer = NewerSyntax()
-        visit(document, newer)
-        if newer.found is not None:
-            raise InvalidQuery(newer.found)
+        visit(document, NewerSyntax())
     for definition in document.definitions:
         if isinstance(definition, OperationDefinitionNode) and definition.operation is not OperationType.QUERY:
             raise InvalidQuery(GraphQLError(f"{definition.operation.value}s are not supported", definition))
@@ -70,23 +66,16 @@ def parse_query(schema: GraphQLSchema, query: str) -> DocumentNode:
 
 
 class NewerSyntax(Visitor):
-    """Finds syntax that the server does not know: null literals and empty selections."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.found: GraphQLError | None = None
+    """Raises `InvalidQuery` for syntax that the server does not know: null literals and empty selections."""
 
     def enter_null_value(self, node: NullValueNode, *_: Any) -> None:
-        """Record an error for a `null` literal, which the server does not support."""
-        self._report("null is not supported: leave the argument out", node)
+        """Refuse a `null` literal, which the server does not support."""
+        raise InvalidQuery(GraphQLError("null is not supported: leave the argument out", node))
 
     def enter_selection_set(self, node: SelectionSetNode, *_: Any) -> None:
-        """Record an error if a selection set is empty."""
+        """Refuse a selection set that is empty."""
         if not node.selections:
-            self._report("a selection must not be empty", node)
-
-    def _report(self, message: str, node: Node) -> None:
-        self.found = self.found or GraphQLError(message, node)
+            raise InvalidQuery(GraphQLError("a selection must not be empty", node))
 
 
 class OneErrorPerArgument(ValuesOfCorrectTypeRule):
