@@ -531,11 +531,6 @@ class AsyncBatch(BatchState[TaskEngine]):
             left += await engine.flush(until)
         return 0 if until is None else left
 
-    def start(self) -> Self:
-        """Allow requests again after `shutdown`. A `with` block calls this."""
-        self._engine.start()
-        return self
-
     async def shutdown(self, *, timeout: float | None = None) -> None:
         """Stop the workers, and wait at most `timeout` seconds for requests in flight. Queued items stay queued."""
         await self._engine.stop(None if timeout is None else self._connection.clock() + timeout)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
 
 from weaviate._core.arguments import consistency_value
 from weaviate.batch.blocks import Blocks
@@ -194,6 +194,11 @@ class BatchState(Generic[EngineT]):
     def recommended_num_references(self) -> int | None:
         """The number of references that currently fills a request, or None if `batch_size` is None."""
         return None if self.batch_size is None else self._engine.sizer.size("reference")
+
+    def start(self) -> Self:
+        """Allow requests again after `shutdown`. A `with` block calls this."""
+        self._engine.start()
+        return self
 
     def _raise_before_adding(
         self, engine: EngineT, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
