@@ -428,8 +428,9 @@ class AsyncDataObject:
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=batch_size,
+            after="" if after is None else get_valid_uuid(after),
+            include=objects.include_value(include, "include"),
         )
-        cursor.start("" if after is None else get_valid_uuid(after), objects.include_value(include, "include"))
         return self._iterate(cursor)
 
     async def _iterate(self, cursor: Cursor) -> AsyncIterator[Any]:

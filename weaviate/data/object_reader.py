@@ -472,14 +472,36 @@ class Cursor(ObjectReader):
     """
 
     job = "the iteration"
-    _parts: str | None = None
-    _uses_list: bool | None = None
 
-    def start(self, after: str, include: str | None) -> None:
+    def __init__(
+        self,
+        connection: BaseConnection,
+        class_name: ClassName,
+        *,
+        where: Where | AnyDict | Condition[Any, Any] | None,
+        exact: bool,
+        properties: Sequence[str | Selectable[Any]] | None,
+        tenant: str | None,
+        consistency_level: str | None,
+        batch_size: int | Literal["auto"],
+        after: str,
+        include: str | None,
+    ) -> None:
         """Start after the uuid `after`, or at the beginning for "". `include` is the REST query parameter."""
+        super().__init__(
+            connection,
+            class_name,
+            where=where,
+            exact=exact,
+            properties=properties,
+            tenant=tenant,
+            consistency_level=consistency_level,
+            batch_size=batch_size,
+            vectors=include is not None,
+        )
         self._pager.after, self._parts = after, include
         self._rest = UuidRange(uuid_number(after) + 1 if after else 0)
-        self._vectors = include is not None
+        self._uses_list: bool | None = None
         if include not in {None, "vector"}:  # only the REST API can include anything besides vectors
             self.read_only_uuids()
 
