@@ -14,7 +14,7 @@ from tests.support.language_servers import SERVERS, started
 pytestmark = pytest.mark.large_package
 
 ROOT = Path(__file__).parents[2]
-ROW_OF_A_TABLE = r"\*\*options: Any|[ (]\.\.\.[,)]|_ClassAndProperties|-> NoResult"
+ROW_OF_A_TABLE = r"\*\*options: Any|[ (]\.\.\.[,)]|_ClassAndProperties|-> NoResult|_: Never\)"
 """A signature from the user's stub. Editors list these after those of the method."""
 PROGRAM = """\
 import weaviate
