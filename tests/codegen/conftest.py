@@ -1,6 +1,5 @@
 """Generated packages of every version kept, made once per session."""
 
-import socket
 import sys
 
 import pytest
@@ -18,11 +17,3 @@ def rest_packages(tmp_path_factory):
     }
     yield older | {VERSIONS[-1]: Package(weaviate_rest, snapshot(VERSIONS[-1]))}
     sys.path.remove(str(folder))
-
-
-@pytest.fixture
-def unused_port():
-    """A port on which nothing listens."""
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return listener.getsockname()[1]

@@ -4,7 +4,6 @@ import argparse
 import json
 import ssl
 import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
@@ -21,29 +20,25 @@ from weaviate_codegen.source import (
     read_json,
 )
 
+from tests.support.web_servers import QuietHandler, WebServer, free_port, running
+
 CERTIFICATE = Path(__file__).parent / "data" / "loopback.pem"  # for 127.0.0.1, signed by itself, with its key
 
 
-class Asked(HTTPServer):
+class Asked(WebServer):
     """A server on loopback that keeps what it is asked, and answers what it is told to."""
 
     answer = (200, {}, b'{"ok": true}')
 
     def __init__(self):
-        super().__init__(("127.0.0.1", 0), Handler)
+        super().__init__(Handler)
         self.requests = []
         self.released = threading.Event()
-        self.scheme = "http"
-
-    @property
-    def url(self):
-        return f"{self.scheme}://127.0.0.1:{self.server_port}"
 
 
-class Handler(BaseHTTPRequestHandler):
+class Handler(QuietHandler):
     def do_GET(self):
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.server.requests.append((self.command, self.path, dict(self.headers), body))
+        self.server.requests.append((self.command, self.path, dict(self.headers), self.read_body()))
         if self.server.answer is None:
             self.server.released.wait(10)
             return
@@ -56,20 +51,13 @@ class Handler(BaseHTTPRequestHandler):
 
     do_POST = do_GET
 
-    def log_message(self, *_):
-        pass
-
 
 @pytest.fixture
 def server(monkeypatch):
     monkeypatch.setenv("no_proxy", "127.0.0.1")
-    with Asked() as running:
-        thread = threading.Thread(target=running.serve_forever, kwargs={"poll_interval": 0.01})
-        thread.start()
-        yield running
-        running.released.set()
-        running.shutdown()
-        thread.join()
+    with running(Asked()) as server:
+        yield server
+        server.released.set()
 
 
 def options(*arguments):
@@ -216,9 +204,9 @@ def test_an_answer_that_does_not_come(server, monkeypatch):
         fetch_json(server.url)
 
 
-def test_nobody_listens(unused_port):
+def test_nobody_listens():
     with pytest.raises(CodegenError, match="cannot connect to the server"):
-        fetch_json(f"http://127.0.0.1:{unused_port}")
+        fetch_json(f"http://127.0.0.1:{free_port()}")
 
 
 def test_a_server_in_a_network_without_proxy_is_asked_directly(server, monkeypatch):
@@ -233,7 +221,7 @@ def tls(server):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(CERTIFICATE)
     server.socket = context.wrap_socket(server.socket, server_side=True)
-    server.scheme = "https"
+    server.url = server.url.replace("http:", "https:")
     return server
 
 

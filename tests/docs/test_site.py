@@ -6,7 +6,6 @@ import re
 import shutil
 import subprocess
 import sys
-import threading
 from functools import cached_property, partial
 from importlib import import_module
 from types import FunctionType
@@ -18,6 +17,7 @@ from sphinx.util.inventory import InventoryFile
 
 import weaviate
 from tests.support.paths import ROOT
+from tests.support.web_servers import WebServer, running
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
@@ -119,10 +119,8 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 @pytest.fixture(scope="module")
 def url(site):
     """The address of the site."""
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), partial(Handler, directory=site)) as server:
-        threading.Thread(target=server.serve_forever).start()
-        yield f"http://127.0.0.1:{server.server_port}/"
-        server.shutdown()
+    with running(WebServer(partial(Handler, directory=site))) as server:
+        yield f"{server.url}/"
 
 
 @pytest.fixture(scope="module")

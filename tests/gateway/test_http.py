@@ -9,7 +9,6 @@ import sys
 import threading
 import time
 from contextlib import closing, suppress
-from http.server import ThreadingHTTPServer
 
 import httpx
 import pytest
@@ -17,7 +16,7 @@ from starlette.applications import Starlette
 from starlette.routing import Mount
 
 from tests.gateway.process import gateway_process
-from tests.support.web_servers import QuietHandler, running
+from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.gateway import GatewayApp
 from weaviate.local import serve
 from weaviate.search import introspection
@@ -46,8 +45,8 @@ class Echo(QuietHandler):
 
 @pytest.fixture(scope="module")
 def upstream():
-    with running(ThreadingHTTPServer(("127.0.0.1", 0), Echo)) as server:
-        server.waiting, server.url = queue.Queue(), f"http://127.0.0.1:{server.server_port}"
+    with running(WebServer(Echo)) as server:
+        server.waiting = queue.Queue()
         yield server
 
 

@@ -5,7 +5,6 @@ The tests in application/ run in the environment of `scripts/install beside`, wh
 
 import os
 import re
-import socket
 import subprocess
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,6 +13,7 @@ import pytest
 
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
+from tests.support.web_servers import free_port
 
 PYTHON = ROOT / ".venv-beside" / "bin" / "python"
 APPLICATION = Path(__file__).with_name("application")
@@ -84,8 +84,7 @@ def test_both_clients_on_the_local_server(run_tests, tmp_path):
 @pytest.fixture(scope="module")
 def without_graphql(server):
     """The URL and the gRPC port of a real server."""
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        grpc_port = str(free.getsockname()[1])
+    grpc_port = str(free_port())
     return server(NEWEST, {"DISABLE_GRAPHQL": "true", "GRPC_PORT": grpc_port}).url, grpc_port
 
 

@@ -9,11 +9,10 @@ from __future__ import annotations
 import json
 from contextlib import contextmanager
 from hashlib import sha256
-from http.server import ThreadingHTTPServer
 from typing import TYPE_CHECKING, Any
 from zlib import crc32
 
-from tests.support.web_servers import QuietHandler, running
+from tests.support.web_servers import QuietHandler, WebServer, running
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -46,9 +45,9 @@ def serving(calls: list[str] | None = None) -> Iterator[str]:
 
     `calls` gets "embed" for each text, "rerank" for each document and "generate" for each prompt.
     """
-    with running(_Server(("127.0.0.1", 0), _Handler)) as server:
+    with running(WebServer(_Handler)) as server:
         server.calls = calls
-        yield f"http://127.0.0.1:{server.server_port}"
+        yield server.url
 
 
 def embedding(value: str) -> list[float]:
@@ -84,14 +83,7 @@ def billed(path: str, body: Any) -> list[str]:
     return ["rerank"] * len(body["documents"]) if path == "/rerank" else ["generate"]
 
 
-class _Server(ThreadingHTTPServer):
-    request_queue_size = 256
-    calls: list[str] | None
-
-
 class _Handler(QuietHandler):
-    server: _Server
-
     def do_GET(self) -> None:
         self.answer_json(200, {})
 

@@ -9,11 +9,10 @@ import math
 import random
 import time
 from contextlib import contextmanager
-from http.server import ThreadingHTTPServer
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
 
-from tests.support.web_servers import QuietHandler, running
+from tests.support.web_servers import QuietHandler, WebServer, running
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -97,8 +96,8 @@ def running_issuer() -> Iterator[Issuer]:
             form = parse_qs(self.read_body().decode())
             self.answer_json(200, issuer.post({name: values[0] for name, values in form.items()}))
 
-    with running(ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
-        issuer.url = f"http://127.0.0.1:{server.server_port}"
+    with running(WebServer(Handler)) as server:
+        issuer.url = server.url
         yield issuer
 
 

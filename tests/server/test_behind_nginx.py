@@ -4,7 +4,6 @@ import shutil
 import subprocess
 from collections import Counter
 from contextlib import contextmanager
-from socket import create_server
 
 import pytest
 
@@ -12,6 +11,7 @@ import weaviate
 from tests.search import modules
 from tests.server.rag_program import run
 from tests.support.servers import NEWEST
+from tests.support.web_servers import free_port
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
@@ -24,8 +24,7 @@ RULES = {
 
 @contextmanager
 def nginx(upstream, rule, folder):
-    with create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = free_port()
     kinds = ("client_body", "fastcgi", "proxy", "scgi", "uwsgi")
     (folder / "nginx.conf").write_text(f"""
         daemon off; master_process off; pid nginx.pid; events {{}}

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 import signal
-import socket
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -21,6 +20,7 @@ from gql.transport.httpx import HTTPXTransport
 
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
+from tests.support.web_servers import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -129,8 +129,7 @@ def test_a_program_for_weaviate_client_3(url: str) -> None:
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
 def test_a_gateway_without_a_server_says_so_and_ends_cleanly(number: int) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as unused:
-        upstream = f"http://127.0.0.1:{unused.getsockname()[1]}"
+    upstream = f"http://127.0.0.1:{free_port()}"
 
     with gateway_for(upstream) as (process, url):
         response = httpx.get(f"{url}/v1/meta")

@@ -7,12 +7,11 @@ import json
 import subprocess
 import sys
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from google.protobuf import descriptor_pb2, json_format, message_factory
 
-from tests.support.web_servers import running
+from tests.support.web_servers import QuietHandler, WebServer, running
 
 SNAPSHOTS = Path(__file__).parents[2] / "codegen" / "snapshots"
 INSTALLED = json.loads((SNAPSHOTS / "messages-1.39.0.json").read_text())["facts"]
@@ -124,47 +123,39 @@ def swagger():
     }
 
 
-class NewerServer(ThreadingHTTPServer):
+class NewerServer(WebServer):
     """Keeps the `messages` that it gets, and answers each with `reply`. Both are in protobuf's JSON form."""
 
     def __init__(self, proto):
-        super().__init__(("127.0.0.1", 0), _Handler)
+        super().__init__(_Handler)
         protoc(proto, "--include_imports", f"-o{proto / 'descriptors'}")
         self.types = message_factory.GetMessages(
             descriptor_pb2.FileDescriptorSet.FromString((proto / "descriptors").read_bytes()).file
         )
-        self.proto, self.url = proto, f"http://127.0.0.1:{self.server_port}"
+        self.proto = proto
         self.reset()
 
     def reset(self):
         self.messages, self.reply, self.version, self.graphql_queries = [], {}, "1.99.2", 0
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(QuietHandler):
     def do_GET(self):
         meta = {"version": self.server.version, "modules": {"generative-acme": {}, "reranker-cohere": {}}}
         pages = {"meta": meta, "search/bm25": meta, "swagger.json": swagger(), ".well-known/ready": {}}
         found = (pages | {"schema": {"classes": [ARTICLE]}, "schema/Article": ARTICLE}).get(self.path[4:])
-        self.respond(404 if found is None else 200, "json", json.dumps(found or {}).encode())
+        self.answer_json(404 if found is None else 200, found or {})
 
     def do_POST(self):
-        server, body = self.server, self.rfile.read(int(self.headers["content-length"]))
+        server, body = self.server, self.read_body()
         if self.path == "/v1/graphql":
             server.graphql_queries += 1
-            self.respond(422, "json", b'{"error": [{"message": "graphql api is disabled"}]}')
+            self.answer_json(422, {"error": [{"message": "graphql api is disabled"}]})
             return
         name = f"weaviate.v1.{self.path.rpartition('/')[2]}"
         server.messages.append(json_format.MessageToDict(server.types[f"{name}Request"].FromString(body)))
-        self.respond(
-            200, "proto", json_format.ParseDict(server.reply, server.types[f"{name}Reply"]()).SerializeToString()
-        )
-
-    def respond(self, status, kind, content):
-        self.send_response_only(status)
-        self.send_header("content-type", f"application/{kind}")
-        self.send_header("content-length", str(len(content)))
-        self.end_headers()
-        self.wfile.write(content)
+        reply = json_format.ParseDict(server.reply, server.types[f"{name}Reply"]())
+        self.answer(200, reply.SerializeToString(), ("content-type", "application/proto"))
 
 
 @contextmanager

@@ -1,9 +1,20 @@
 """Small web servers on loopback, made from `http.server`. `loopback.py` has one that misbehaves."""
 
 import json
+import socket
 import threading
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+
+class WebServer(ThreadingHTTPServer):
+    """Listens on a free port of loopback."""
+
+    request_queue_size = 256
+
+    def __init__(self, handler):
+        super().__init__(("127.0.0.1", 0), handler)
+        self.url = f"http://127.0.0.1:{self.server_port}"
 
 
 class QuietHandler(BaseHTTPRequestHandler):
@@ -34,3 +45,9 @@ def running(server):
             yield server
         finally:
             server.shutdown()
+
+
+def free_port():
+    """Return a port on which nothing listens."""
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]

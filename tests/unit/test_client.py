@@ -4,7 +4,6 @@ import copy
 import gc
 import inspect
 import pickle
-import socket
 import sys
 import weakref
 from types import ModuleType, SimpleNamespace
@@ -17,6 +16,7 @@ import weaviate_graphql.tables
 import weaviate
 from tests.support.loopback import Loopback, respond
 from tests.support.stand_ins import META, URL, ScriptedTransport, answer, client_of
+from tests.support.web_servers import free_port
 from weaviate.connect import startup
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateStartUpError
 
@@ -433,8 +433,7 @@ def test_the_cap_on_answers_is_a_setting_of_the_config():
 
 def test_a_server_that_is_down_is_named_with_the_reason(monkeypatch):
     monkeypatch.setattr(startup, "_POLL_INTERVAL", 0)
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        port = listener.getsockname()[1]
+    port = free_port()
 
     with pytest.raises(
         WeaviateStartUpError, match=rf"http://127.0.0.1:{port} did not become ready in 1 s: .*refused"

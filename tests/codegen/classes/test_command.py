@@ -13,6 +13,7 @@ from weaviate_codegen.cli import main
 import weaviate
 from tests.support.paths import ROOT
 from tests.support.tools import installed, run_python
+from tests.support.web_servers import free_port
 
 DATA = ROOT / "tests" / "data" / "introspection"
 LIBRARY = DATA / "library.schema.json"
@@ -234,7 +235,9 @@ def test_a_useless_name_is_refused(option, generate, capsys):
     assert "--name" in capsys.readouterr().err
 
 
-def test_an_unreachable_server_is_one_message(tmp_path, capsys, unused_port):
+def test_an_unreachable_server_is_one_message(tmp_path, capsys):
+    unused_port = free_port()
+
     assert main(["classes", "--url", f"http://127.0.0.1:{unused_port}", "--out", str(tmp_path / "x.py")]) == 1
 
     assert "cannot connect to the server" in capsys.readouterr().err

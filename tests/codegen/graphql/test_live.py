@@ -1,6 +1,5 @@
 """`weaviate-codegen graphql --url`, with a small HTTP server and with real servers."""
 
-import http.server
 import json
 import urllib.request
 from contextlib import contextmanager
@@ -13,7 +12,7 @@ from weaviate_codegen.graphql.document import from_introspection, read
 from weaviate_codegen.graphql.introspection import parse
 
 from tests.codegen.graphql.support import DATA, SNAPSHOTS, differences, facts, generate, introspection, shuffled
-from tests.support.web_servers import QuietHandler, running
+from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
 
@@ -42,8 +41,8 @@ def serving(graphql, meta=(200, {"version": "1.39.0"})):
 
         do_GET = do_POST = respond
 
-    with running(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
-        yield f"http://127.0.0.1:{server.server_port}", requests
+    with running(WebServer(Handler)) as server:
+        yield server.url, requests
 
 
 def test_a_server_gives_the_canonical_document_and_twice_the_same_bytes(tmp_path):

@@ -12,6 +12,7 @@ from weaviate_codegen.output import read_tree
 from weaviate_codegen.rest import generate
 
 from tests.codegen.rest.support import ROOT, SNAPSHOTS, operation, swagger, with_schema
+from tests.support.web_servers import free_port
 from weaviate.version import install_command
 
 
@@ -183,7 +184,8 @@ def test_a_file_that_is_not_there(out, capsys):
     )
 
 
-def test_a_server_that_is_not_there(out, capsys, unused_port):
+def test_a_server_that_is_not_there(out, capsys):
+    unused_port = free_port()
     before = read_tree(out)
 
     assert rest("--url", f"http://127.0.0.1:{unused_port}", "--out", out) == 1

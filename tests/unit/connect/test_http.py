@@ -22,6 +22,7 @@ import pytest
 from tests.support.loopback import Loopback, drip, raw, reset, respond, silence
 from tests.support.stand_ins import sends_signals
 from tests.support.tools import run_python
+from tests.support.web_servers import free_port
 from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -312,8 +313,7 @@ def test_all_members_of_a_gzip_body_are_read(serve):
 
 
 def test_nobody_listens(kind):
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        port = listener.getsockname()[1]
+    port = free_port()
     transport = kind(ServerUrl.parse(f"http://127.0.0.1:{port}"))
 
     with pytest.raises(WeaviateConnectionError, match=rf"^can't connect to http://127.0.0.1:{port}: .*") as caught:

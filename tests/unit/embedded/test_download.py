@@ -1,7 +1,6 @@
 """Downloads of the embedded server's binary: releases, archives, checksums, and the cache."""
 
 import hashlib
-import http.server
 import io
 import os
 import tarfile
@@ -10,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.support.web_servers import QuietHandler, running
+from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.embedded.download import find_binary
 from weaviate.exceptions import WeaviateStartUpError
 
@@ -67,8 +66,8 @@ def site(monkeypatch):
             self.end_headers()
             self.wfile.write((content or b"").removesuffix(b"(cut off)"))
 
-    with running(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)) as server:
-        made = Site(f"http://127.0.0.1:{server.server_address[1]}")
+    with running(WebServer(Handler)) as server:
+        made = Site(server.url)
         yield made
 
 
