@@ -34,7 +34,6 @@ import json
 import logging
 import re
 import sys
-import tempfile
 import time
 from collections import Counter
 from contextlib import contextmanager
@@ -70,13 +69,9 @@ ROUND = 20
 @contextmanager
 def filled_server(version: str) -> Iterator[Server]:
     calls: list[str] = []
-    with modules.serving(calls) as url, tempfile.TemporaryDirectory() as folder:
-        started = servers.start(version, Path(folder), modules.environment(url))
-        try:
-            library.load(exchange_with(started.url), url)
-            yield Server(started.url, calls)
-        finally:
-            started.database.stop()
+    with modules.serving(calls) as url, servers.temporary(version, modules.environment(url)) as started:
+        library.load(exchange_with(started.url), url)
+        yield Server(started.url, calls)
 
 
 def explored(visit: Callable[[str], None], number: int) -> None:
@@ -178,19 +173,13 @@ def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
     if arguments.local:
         yield Exploration(None, abilities)
         return
-    with tempfile.TemporaryDirectory() as folder:
-        database = servers.start(
-            version, Path(folder), {} if arguments.as_in_tests else settings_of(abilities)
-        ).database
+    with servers.temporary(version, {} if arguments.as_in_tests else settings_of(abilities)) as server:
 
         def restart() -> None:
-            database.stop()
-            database.start()
+            server.database.stop()
+            server.database.start()
 
-        try:
-            yield Exploration(database.url, abilities, restart)
-        finally:
-            database.stop()
+        yield Exploration(server.url, abilities, restart)
 
 
 def compare_with_python(arguments: argparse.Namespace, seconds: float) -> bool:

@@ -8,7 +8,6 @@ import asyncio
 import random
 import re
 import sys
-import tempfile
 import time
 from collections import Counter
 from pathlib import Path
@@ -76,10 +75,6 @@ if __name__ == "__main__":
     parser.add_argument("--workers", type=int, default=2)
     parser.add_argument("--pause", type=float, default=1, help="mean seconds between the requests of a connection")
     arguments = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        server = servers.start("1.39", Path(folder), users.SETTINGS)
-        try:
-            users.create(server.url)
-            sys.exit(asyncio.run(run(server.url, arguments)))
-        finally:
-            server.database.stop()
+    with servers.temporary("1.39", users.SETTINGS) as server:
+        users.create(server.url)
+        sys.exit(asyncio.run(run(server.url, arguments)))

@@ -10,8 +10,6 @@ import asyncio
 import gc
 import json
 import sys
-import tempfile
-from pathlib import Path
 from typing import Annotated
 
 import httpx
@@ -89,12 +87,8 @@ def main():
     parser.add_argument("version", choices=servers.VERSIONS)
     parser.add_argument("count", type=int, nargs="?", default=1000)
     args = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        server = servers.start(args.version, Path(folder))
-        try:
-            asyncio.run(run(server.url, args.count))
-        finally:
-            server.database.stop()
+    with servers.temporary(args.version) as server:
+        asyncio.run(run(server.url, args.count))
 
 
 if __name__ == "__main__":

@@ -63,14 +63,10 @@ def kill_a_worker(folder: Path) -> None:
 
 def main() -> None:
     version, count = sys.argv[1], int(sys.argv[2]) if len(sys.argv) > 2 else 200_000
-    with tempfile.TemporaryDirectory() as data, tempfile.TemporaryDirectory() as tasks:
-        server = servers.start(version, Path(data))
-        try:
-            with ray_cluster.running(500 * 2**20), weaviate.Client(server.url) as client:
-                write(client, count, Path(tasks))
-                read(client, count)
-        finally:
-            server.database.stop()
+    with servers.temporary(version) as server, tempfile.TemporaryDirectory() as tasks:
+        with ray_cluster.running(500 * 2**20), weaviate.Client(server.url) as client:
+            write(client, count, Path(tasks))
+            read(client, count)
 
 
 def write(client: weaviate.Client, count: int, tasks: Path) -> None:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+import tempfile
 import time
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
@@ -13,7 +15,7 @@ from weaviate.embedded.options import DEFAULT_BINARY_PATH
 from weaviate.exceptions import WeaviateStartUpError
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterator, Mapping
 
     import weaviate
 
@@ -102,6 +104,17 @@ def start(version: str, folder: Path, env: Mapping[str, str] | None = None) -> S
             if not attempts_left or "address already in use" not in str(error):
                 raise
     return Server(version, database)
+
+
+@contextmanager
+def temporary(version: str, env: Mapping[str, str] | None = None) -> Iterator[Server]:
+    """Run a server whose data is gone at the end."""
+    with tempfile.TemporaryDirectory() as folder:
+        server = start(version, Path(folder), env)
+        try:
+            yield server
+        finally:
+            server.database.stop()
 
 
 def wait_until_writable(client: weaviate.Client, name: str) -> None:
