@@ -4,14 +4,13 @@ import hashlib
 import json
 import os
 import shutil
-import subprocess
-import sys
 
 import pytest
 from weaviate_codegen import repository
 from weaviate_codegen.output import header, read_tree
 
 from tests.codegen.rest.support import ROOT, SNAPSHOTS
+from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
 
@@ -34,10 +33,9 @@ def run(capsys, *arguments):
 
 
 def test_the_committed_packages_are_up_to_date_whatever_the_hash_seed():
-    command = [sys.executable, "-m", "weaviate_codegen.repository", "--check"]
     environment = os.environ | {"PYTHONHASHSEED": "1", "PYTHONPATH": str(ROOT / "codegen")}
 
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    done = run_python("-m", "weaviate_codegen.repository", "--check", env=environment)
 
     assert (done.returncode, done.stdout, done.stderr) == (0, "", "")
 

@@ -11,7 +11,6 @@ import importlib
 import logging
 import os
 import re
-import subprocess
 import sys
 
 import pytest
@@ -28,6 +27,7 @@ from tests.support.pages import (
     write_memories,
 )
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 from tests.typing import checkers
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
@@ -102,9 +102,8 @@ def test_the_typed_guides_pass_mypy(tmp_path):
 def test_an_example_runs_without_a_server(example, tmp_path):
     # Absolute folders, since the example runs in another one. No standard library: ty would read it in place of its stubs.
     environ = os.environ | {"PYTHONPATH": os.pathsep.join(str(ROOT / name) for name in ("", "generated", "codegen"))}
-    command = [sys.executable, "-W", "error", example, ":memory:"]
 
-    finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+    finished = run_python("-W", "error", example, ":memory:", cwd=tmp_path, env=environ)
 
     assert finished.returncode == 0, finished.stderr
     assert finished.stdout
@@ -159,8 +158,7 @@ def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     for code in named:
         (tmp_path / code[0].removeprefix("# ")).write_text("\n".join(code))
     environ = os.environ | {"PYTHONPATH": os.pathsep.join([str(tmp_path), *sys.path])}
-    command = [sys.executable, "-m", "pytest", "-q", "--rootdir", tmp_path, tmp_path]
 
-    finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+    finished = run_python("-m", "pytest", "-q", "--rootdir", tmp_path, tmp_path, cwd=tmp_path, env=environ)
 
     assert "4 passed" in finished.stdout, finished.stdout

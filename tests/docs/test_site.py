@@ -4,7 +4,6 @@ import http.server
 import inspect
 import re
 import shutil
-import subprocess
 import sys
 from functools import cached_property, partial
 from importlib import import_module
@@ -17,6 +16,7 @@ from sphinx.util.inventory import InventoryFile
 
 import weaviate
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 from tests.support.web_servers import WebServer, running
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
@@ -42,8 +42,7 @@ def site(tmp_path_factory):
     """The folder of the built site."""
     folder = tmp_path_factory.mktemp("site")
     options = ["--quiet", "--fail-on-warning", "--keep-going", "-d", folder / "doctrees"]
-    command = [sys.executable, "-m", "sphinx", *options, ROOT / "docs", folder / "html"]
-    built = subprocess.run(command, capture_output=True, text=True, check=False)
+    built = run_python("-m", "sphinx", *options, ROOT / "docs", folder / "html")
     assert built.returncode == 0, built.stderr
     return folder / "html"
 

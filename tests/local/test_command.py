@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import signal
 import socket
-import subprocess
-import sys
 from typing import TYPE_CHECKING
 
 import httpx
@@ -13,6 +11,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import exchange_with
+from tests.support.tools import run_python
 
 from .processes import environment, run, serving
 
@@ -164,10 +163,8 @@ def test_codegen_works_with_it(tmp_path: Path) -> None:
         for name in ("Article", "Book"):
             exchange_with(served.url)("POST", "/v1/schema", {"class": name})
 
-        command = [sys.executable, "-m", "weaviate_codegen.cli", "graphql", "--url", served.url]
-        made = subprocess.run(
-            [*command, "--out", str(tmp_path / "my_graphql")], capture_output=True, env=environment(), text=True
-        )
+        command = ["-m", "weaviate_codegen.cli", "graphql", "--url", served.url]
+        made = run_python(*command, "--out", tmp_path / "my_graphql", env=environment())
 
     assert made.returncode == 0, made.stderr
     assert "NearVector" in (tmp_path / "my_graphql" / "types.py").read_text("utf-8")

@@ -2,12 +2,11 @@
 
 import os
 import shutil
-import subprocess
-import sys
 
 import pytest
 
 import weaviate
+from tests.support.tools import run_python
 from weaviate.local import copy_file
 
 from .processes import environment
@@ -32,9 +31,8 @@ def client(path):
 
 def test_the_lock_survives_a_copy_of_all_files(client, path, tmp_path_factory):
     shutil.copytree(path.parent, tmp_path_factory.mktemp("copies") / "all")
-    command = [sys.executable, "-c", "import sys, weaviate; weaviate.Client(path=sys.argv[1])", path]
 
-    second = subprocess.run(command, env=environment(), capture_output=True, text=True)
+    second = run_python("-c", "import sys, weaviate; weaviate.Client(path=sys.argv[1])", path, env=environment())
 
     assert "in use by another process" in second.stderr
 

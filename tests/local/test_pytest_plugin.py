@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import subprocess
-import sys
 import tomllib
 from pathlib import Path
 
 import pytest
+
+from tests.support.tools import run_python
 
 from .processes import environment
 
@@ -41,14 +41,9 @@ def test_second_is_fresh(weaviate_local):
 def test_each_test_has_an_empty_server(tmp_path: Path) -> None:
     (tmp_path / "test_application.py").write_text(TESTS)
     plugin = ["-p", "weaviate.pytest_plugin", "-p", "anyio.pytest_plugin"]
+    environ = environment({"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"})
 
-    run = subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", "-W", "error", "-p", "no:cacheprovider", *plugin],
-        cwd=tmp_path,
-        env=environment({"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}),
-        capture_output=True,
-        text=True,
-    )
+    run = run_python("-m", "pytest", "-q", "-W", "error", "-p", "no:cacheprovider", *plugin, cwd=tmp_path, env=environ)
 
     assert run.returncode == 0, run.stdout
     assert "3 passed" in run.stdout
@@ -63,6 +58,6 @@ def test_pytest_finds_it() -> None:
 def test_the_plugin_does_not_import_the_client() -> None:
     program = "import sys, weaviate.pytest_plugin; print('weaviate.client' in sys.modules)"
 
-    run = subprocess.run([sys.executable, "-c", program], env=environment(), capture_output=True, text=True)
+    run = run_python("-c", program, env=environment())
 
     assert run.stdout == "False\n"

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
-import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -13,6 +11,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests.support.definitions import uid
 from tests.support.stand_ins import Exchange, exchange_with
+from tests.support.tools import run_python
 from weaviate.connect.transport import Deadline, Request, Transport
 from weaviate.local import LocalTransport
 
@@ -82,9 +81,10 @@ transport.send(Request("POST", "/v1/graphql", (), b'{"query":"{Get{A{_additional
     ids=["import", "transport", "object", "query"],
 )
 def test_modules_are_loaded_when_they_are_needed(program: str, absent: set[str]) -> None:
-    command = [sys.executable, "-c", f"{program}\nimport sys; print(*sys.modules)"]
 
-    loaded = subprocess.run(command, capture_output=True, text=True, check=True, env=environment()).stdout.split()
+    source = f"{program}\nimport sys; print(*sys.modules)"
+
+    loaded = run_python("-c", source, check=True, env=environment()).stdout.split()
 
     assert not absent & set(loaded)
 

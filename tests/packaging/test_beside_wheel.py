@@ -3,7 +3,6 @@
 import os
 import pickle
 import re
-import subprocess
 import sys
 import zipfile
 from importlib.metadata import Distribution
@@ -13,6 +12,7 @@ import pytest
 import weaviate
 from beside.hatch_build import Renamer
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 
 
 @pytest.fixture(scope="module")
@@ -32,8 +32,7 @@ def python(installed, tmp_path):
 
     def run(*arguments, status=0):
         environ = os.environ | {"PYTHONPATH": str(installed), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-        command = [sys.executable, "-W", "error", *arguments]
-        done = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+        done = run_python("-W", "error", *arguments, cwd=tmp_path, env=environ)
         assert done.returncode == status, done.stdout + done.stderr
         return done.stdout + done.stderr
 
@@ -173,9 +172,8 @@ def test_errors_have_the_new_name(python, program, hint):
 @pytest.mark.parametrize("target", ["sdist", "wheel:editable"])
 @pytest.mark.tools
 def test_builds_that_would_be_empty_are_refused(tmp_path, target):
-    command = [sys.executable, "-m", "hatchling", "build", "--target", target, "--directory", tmp_path]
 
-    built = subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
+    built = run_python("-m", "hatchling", "build", "--target", target, "--directory", tmp_path, cwd=ROOT / "beside")
 
     assert "use `pip install ./beside`" in built.stderr
 

@@ -56,9 +56,7 @@ def wheels(wheel, tmp_path):
     shutil.copy(wheel, folder)
     for name, (version, requires) in OTHERS.items():
         empty_wheel(folder, name, version, requires)
-    subprocess.run(
-        [sys.executable, "-m", "weaviate.compat", folder, "--version", "3.23.1"], check=True, capture_output=True
-    )
+    run_python("-m", "weaviate.compat", folder, "--version", "3.23.1", check=True)
     return folder
 
 

@@ -2,8 +2,6 @@
 
 import os
 import re
-import subprocess
-import sys
 import sysconfig
 
 import pytest
@@ -12,6 +10,7 @@ from weaviate_codegen.cli import main
 from tests.support.newer_server import SNAPSHOTS, newer_server
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
 from tests.typing import checkers
 
 GUIDE = ROOT / "docs" / "operations" / "new-servers.md"
@@ -62,12 +61,8 @@ def test_the_guide_ends_in_a_request_with_new_fields(unpacked_wheel, tmp_path):
     environ = os.environ | {"PYTHONPATH": os.pathsep.join([str(unpacked_wheel), sysconfig.get_path("purelib")])}
 
     def python(*arguments):
-        command = [
-            sys.executable,
-            "-S",
-            *(str(each).replace("http://localhost:8080", server.url) for each in arguments),
-        ]
-        return subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+        words = [str(each).replace("http://localhost:8080", server.url) for each in arguments]
+        return run_python("-S", *words, cwd=tmp_path, env=environ)
 
     commands = [line.split()[1:] for _, lines in blocks(GUIDE, ("sh",)) for line in lines]
     commands.append(["graphql", "--messages", SNAPSHOTS / "messages-1.39.0.json", "--out", "my_graphql"])

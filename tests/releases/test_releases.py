@@ -7,7 +7,6 @@ import logging
 import os
 import runpy
 import shutil
-import subprocess
 import sys
 import tarfile
 from pathlib import Path
@@ -19,6 +18,7 @@ import weaviate
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
+from tests.support.tools import run_python
 from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"
@@ -45,9 +45,8 @@ def unpack(release, tmp_path, monkeypatch):
 
 @pytest.fixture(scope="module")
 def names_today():
-    command = [sys.executable, HERE / "public_names.py"]
     environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-    return subprocess.run(command, env=environ, check=True, capture_output=True, text=True).stdout.splitlines()
+    return run_python(HERE / "public_names.py", env=environ, check=True).stdout.splitlines()
 
 
 @pytest.mark.tools

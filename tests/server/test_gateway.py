@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import os
 import re
 import signal
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 import httpx
@@ -20,6 +18,7 @@ from gql.transport.httpx import HTTPXTransport
 
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
+from tests.support.v3_programs import run_with_version_3
 from tests.support.web_servers import free_port
 
 if TYPE_CHECKING:
@@ -117,12 +116,7 @@ def test_a_gql_client_fetches_the_schema(library: httpx.Client) -> None:
 
 
 def test_a_program_for_weaviate_client_3(url: str) -> None:
-    python = Path(os.environ.get("WEAVIATE_V3_PYTHON") or ROOT / ".venv-v3" / "bin" / "python")
-    if not python.exists():
-        pytest.skip("weaviate-client 3 is not installed: run scripts/install v3, or set WEAVIATE_V3_PYTHON")
-
-    command = [str(python), "-I", str(ROOT / "tests" / "local" / "v3_program.py"), url]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = run_with_version_3(url)
 
     assert (done.returncode, done.stdout.splitlines()[-1:]) == (0, ["done"]), done.stderr
 

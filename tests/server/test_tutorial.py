@@ -1,7 +1,6 @@
 """The tutorial and the recipe for documents, on a server with the settings of the tutorial's `docker run`."""
 
 import re
-import subprocess
 import sys
 from importlib import import_module
 
@@ -12,6 +11,7 @@ from tests.search import modules
 from tests.support.pages import blocks, write_library
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
+from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
 
@@ -37,7 +37,7 @@ def save_files(page, folder):
 
 
 def generate(folder):
-    subprocess.run([sys.executable, "-m", "weaviate_codegen.cli"], cwd=folder, capture_output=True, check=True)
+    run_python("-m", "weaviate_codegen.cli", cwd=folder, check=True)
 
 
 @pytest.mark.parametrize(("version", "settings"), SERVERS)

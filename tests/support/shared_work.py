@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import sqlite3
-import subprocess
-import sys
 from contextlib import closing, contextmanager
 from typing import TYPE_CHECKING
 
 import pytest
+
+from tests.support.tools import run_python
 
 if TYPE_CHECKING:
     from collections.abc import Generator
@@ -27,8 +27,7 @@ def build_once(folder: Path, project: Path, *command: str) -> Path:
     """Return the wheel in `folder`. The first process that needs it runs a module of Python with that folder."""
     with locked(folder.with_suffix(".lock")):
         if not any(folder.glob("*.whl")):
-            arguments = [sys.executable, "-m", *command, str(folder)]
-            built = subprocess.run(arguments, cwd=project, capture_output=True, text=True, check=False)
+            built = run_python("-m", *command, str(folder), cwd=project)
             if built.returncode:
                 pytest.fail(f"the wheel could not be built:\n{built.stdout}{built.stderr}", pytrace=False)
     return next(folder.glob("*.whl"))

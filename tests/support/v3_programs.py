@@ -1,6 +1,9 @@
-"""Loads the v3 programs of tests/data/typing/v3."""
+"""Loads the v3 programs of tests/data/typing/v3, and runs a program with the published client of version 3."""
 
 import inspect
+import os
+import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -36,3 +39,13 @@ def create_classes(client):
             ],
         }
     )
+
+
+def run_with_version_3(url):
+    """Run tests/local/v3_program.py with weaviate-client 3. Without that package, skip the test."""
+    python = Path(os.environ.get("WEAVIATE_V3_PYTHON") or ROOT / ".venv-v3" / "bin" / "python")
+    if not python.exists():
+        pytest.skip("weaviate-client 3 is not installed: run scripts/install v3, or set WEAVIATE_V3_PYTHON")
+    command = [python, "-I", ROOT / "tests" / "local" / "v3_program.py", url]
+    environ = {name: os.environ[name] for name in ("PATH", "HOME") if name in os.environ}
+    return subprocess.run(command, env=environ, capture_output=True, text=True, check=False)

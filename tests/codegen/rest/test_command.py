@@ -1,8 +1,6 @@
 """`weaviate-codegen rest`, from the outside: what it writes, and that a failure says one thing and changes nothing."""
 
 import json
-import subprocess
-import sys
 import tempfile
 from importlib import metadata
 
@@ -12,6 +10,7 @@ from weaviate_codegen.output import read_tree
 from weaviate_codegen.rest import generate
 
 from tests.codegen.rest.support import ROOT, SNAPSHOTS, operation, swagger, with_schema
+from tests.support.tools import run_python
 from tests.support.web_servers import free_port
 from weaviate.version import install_command
 
@@ -351,8 +350,7 @@ sys.exit(main(sys.argv[1:]))
 
 
 def on_a_plain_install(*arguments):
-    command = [sys.executable, "-c", PLAIN, *map(str, arguments)]
-    return subprocess.run(command, capture_output=True, text=True, cwd=ROOT / "codegen", check=False)
+    return run_python("-c", PLAIN, *map(str, arguments), cwd=ROOT / "codegen")
 
 
 @pytest.mark.tools

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 import ssl
-import subprocess
-import sys
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,6 +12,7 @@ import pytest
 import weaviate
 from tests.support import local_mode
 from tests.support.loopback import Loopback, respond
+from tests.support.tools import run_python
 from tests.unit.cli.commands import Command, Finished
 
 if TYPE_CHECKING:
@@ -123,9 +122,8 @@ def test_a_server_that_does_not_answer(command: Command) -> None:
 
 @pytest.mark.tools
 def test_the_module_runs(library: Path) -> None:
-    command = [sys.executable, "-m", "weaviate", "schema", "show", "--url", str(library)]
 
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = run_python("-m", "weaviate", "schema", "show", "--url", str(library))
 
     assert (done.returncode, done.stderr) == (0, "")
     assert done.stdout.startswith("Article\n")

@@ -8,7 +8,6 @@ import os
 import pickle
 import signal
 import socket
-import subprocess
 import sys
 import textwrap
 import threading
@@ -613,7 +612,6 @@ def test_a_program_with_an_open_connection_ends_quietly_whatever_python_clears_f
         atexit.register(vars(pool).update, math=None, time=None)  # as it happens in a program packed by PyInstaller
     """
     with Loopback(respond()) as server:
-        command = [sys.executable, "-c", textwrap.dedent(program), server.url]
-        done = subprocess.run(command, capture_output=True, text=True, check=True)
+        done = run_python("-c", textwrap.dedent(program), server.url, check=True)
 
     assert "Traceback" not in done.stderr
