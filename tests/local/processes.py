@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import os
 import re
 import subprocess
 import sys
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
+
+from tests.support.tools import environment
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -23,16 +24,6 @@ class Served:
     process: subprocess.Popen[str]
     url: str
     where: str
-
-
-def environment(more: Mapping[str, str] | None = None) -> dict[str, str]:
-    """Return the environment without settings of a server, and with the packages of this process."""
-    kept = {
-        name: value
-        for name, value in os.environ.items()
-        if not name.startswith(("QUERY_", "AUTHENTICATION_", "CLUSTER_", "BACKUP_", "PERSISTENCE_"))
-    }
-    return {**kept, "PYTHONPATH": os.pathsep.join(each for each in sys.path if each), **(more or {})}
 
 
 def command(*arguments: str) -> list[str]:

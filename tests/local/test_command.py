@@ -11,9 +11,9 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import exchange_with
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 
-from .processes import environment, run, serving
+from .processes import run, serving
 
 if TYPE_CHECKING:
     from pathlib import Path

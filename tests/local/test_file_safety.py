@@ -6,10 +6,8 @@ import shutil
 import pytest
 
 import weaviate
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from weaviate.local import copy_file
-
-from .processes import environment
 
 
 def titles(path):

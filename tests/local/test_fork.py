@@ -10,9 +10,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests.support.tools import run_python
-
-from .processes import environment
+from tests.support.tools import environment, run_python
 
 if TYPE_CHECKING:
     from pathlib import Path

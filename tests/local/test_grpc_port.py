@@ -13,10 +13,9 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import exchange_with
+from tests.support.tools import environment
 from weaviate.connect.protobuf import decode, encode
 from weaviate.local import HashingVectorizer, serve
-
-from .processes import environment
 
 KEYS = {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right"}
 FOLDING = {"class": "Place", "properties": [prop("name", "text", textAnalyzer={"asciiFold": True})]}

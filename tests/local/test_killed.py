@@ -10,8 +10,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import uid
-
-from .processes import environment
+from tests.support.tools import environment
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -7,9 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.tools import run_python
-
-from .processes import environment
+from tests.support.tools import environment, run_python
 
 pytestmark = pytest.mark.tools
 

@@ -11,11 +11,9 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import exchange_with
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.local import LocalTransport
-
-from .processes import environment
 
 QUERIES = [
     ("GET", "/v1/schema"),

@@ -11,11 +11,9 @@ from hypothesis import strategies as st
 import weaviate
 from tests.support.definitions import uid
 from tests.support.stand_ins import Exchange, exchange_with
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from weaviate.connect.transport import Deadline, Request, Transport
 from weaviate.local import LocalTransport
-
-from .processes import environment
 
 BUG = "this is a bug of local mode"
 

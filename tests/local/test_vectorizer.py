@@ -10,12 +10,10 @@ import pytest
 import weaviate
 from tests.support.definitions import uid
 from tests.support.stand_ins import exchange_with
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.local.storage.collection import Collection
 from weaviate.local.vectorizer import text_of
-
-from .processes import environment
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

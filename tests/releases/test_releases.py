@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import logging
-import os
 import runpy
 import shutil
 import sys
@@ -18,7 +17,7 @@ import weaviate
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"
@@ -45,8 +44,7 @@ def unpack(release, tmp_path, monkeypatch):
 
 @pytest.fixture(scope="module")
 def names_today():
-    environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-    return run_python(HERE / "public_names.py", env=environ, check=True).stdout.splitlines()
+    return run_python(HERE / "public_names.py", env=environment(), check=True).stdout.splitlines()
 
 
 @pytest.mark.tools

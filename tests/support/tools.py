@@ -1,6 +1,7 @@
 """Runs the tools that are installed next to this Python, and imports the modules that they write."""
 
 import importlib.util
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -12,6 +13,16 @@ def installed(tool):
     """Return the path of a tool. Without it, skip the test."""
     path = Path(sys.executable).with_name(tool)
     return path if path.exists() else pytest.skip(f"{tool} is not installed next to this Python")
+
+
+def environment(more=None):
+    """Return the environment without settings of a server, and with the packages of this process."""
+    kept = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith(("QUERY_", "AUTHENTICATION_", "CLUSTER_", "BACKUP_", "PERSISTENCE_"))
+    }
+    return {**kept, "PYTHONPATH": os.pathsep.join(each for each in sys.path if each), **(more or {})}
 
 
 def run_python(*arguments, check=False, **options):

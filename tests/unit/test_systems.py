@@ -1,13 +1,13 @@
 """What differs on Windows, tried on every system: names that only Unix has, and the encoding of redirected output."""
 
 import json
-import os
 import subprocess
 import sys
 
 import pytest
 
 import weaviate
+from tests.support.tools import environment
 
 WITHOUT_UNIX = """
 import asyncio, importlib, multiprocessing, os, pkgutil, select, signal, socket, sys
@@ -40,7 +40,7 @@ print(batch.snapshot().stored)
 
 
 def python(*arguments):
-    environ = os.environ | {"PYTHONIOENCODING": "cp1252", "PYTHONPATH": os.pathsep.join(sys.path)}
+    environ = environment({"PYTHONIOENCODING": "cp1252"})
     done = subprocess.run([sys.executable, *map(str, arguments)], env=environ, capture_output=True, check=False)
     assert done.stderr == b""
     return done.stdout

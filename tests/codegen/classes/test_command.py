@@ -2,17 +2,15 @@
 
 import ast
 import json
-import os
 import re
 import subprocess
-import sys
 
 import pytest
 from weaviate_codegen.cli import main
 
 import weaviate
 from tests.support.paths import ROOT
-from tests.support.tools import installed, run_python
+from tests.support.tools import environment, installed, run_python
 from tests.support.web_servers import free_port
 
 DATA = ROOT / "tests" / "data" / "introspection"
@@ -125,9 +123,7 @@ def test_it_runs_without_the_packages_of_the_codegen_extra(tmp_path):
         "from weaviate_codegen.cli import main\n"
         f"sys.exit(main(['classes', '--schema', {str(LIBRARY)!r}, '--out', {str(tmp_path / 'library.py')!r}]))\n"
     )
-    environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-
-    done = run_python("-c", program, env=environ)
+    done = run_python("-c", program, env=environment())
 
     assert done.returncode == 0, done.stderr
 

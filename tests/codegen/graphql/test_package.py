@@ -1,9 +1,7 @@
 """The generated package: names, tables, types and features that fit together."""
 
 import importlib
-import os
 import re
-import sys
 import typing
 
 import pytest
@@ -16,7 +14,7 @@ from weaviate_codegen.output import replace_folder
 from weaviate_graphql import features, tables, types
 
 from tests.codegen.graphql.support import SNAPSHOTS
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 
 BUILT_IN = {"Boolean", "Float", "ID", "Int", "String"}
 
@@ -70,8 +68,7 @@ def test_the_package_imports_its_modules_when_they_are_used():
         "import sys, weaviate_graphql; print([name for name in sys.modules if name.startswith('weaviate_graphql.')])"
     )
 
-    environment = {**os.environ, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))}
-    found = run_python("-c", program, env=environment, check=True)
+    found = run_python("-c", program, env=environment(), check=True)
 
     assert found.stdout == "[]\n"
     assert sorted(weaviate_graphql.__all__) == ["features", "tables", "types"]

@@ -2,7 +2,6 @@
 
 import gc
 import json
-import os
 import signal
 import subprocess
 import sys
@@ -12,6 +11,7 @@ import pytest
 from tests.support.loopback import Loopback, respond, silence
 from tests.support.paths import ROOT
 from tests.support.stand_ins import forks, press_ctrl_c, sends_signals
+from tests.support.tools import environment
 from tests.unit.batch.fault_server import FaultServer, batch_on
 
 START = """
@@ -45,10 +45,9 @@ def server_of(*behaviours):
 
 
 def python(program, server):
-    environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONUNBUFFERED": "1"}
     return subprocess.Popen(
         [sys.executable, "-c", START + program, server.url],
-        env=environ,
+        env=environment({"PYTHONUNBUFFERED": "1"}),
         cwd=ROOT,
         text=True,
         stdout=subprocess.PIPE,

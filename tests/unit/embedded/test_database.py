@@ -14,6 +14,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import runs_embedded_server
+from tests.support.tools import environment
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
@@ -307,8 +308,7 @@ print("started", client._connection._transport.database.process.pid, flush=True)
 
 def program(options, then):
     source = PROGRAM.format(data=options.persistence_data_path, then=then)
-    environment = {**os.environ, "PYTHONPATH": os.pathsep.join(each for each in sys.path if each)}
-    return subprocess.Popen([sys.executable, "-c", source], env=environment, stdout=subprocess.PIPE, text=True)
+    return subprocess.Popen([sys.executable, "-c", source], env=environment(), stdout=subprocess.PIPE, text=True)
 
 
 @pytest.mark.parametrize(
