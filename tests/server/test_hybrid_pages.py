@@ -6,6 +6,7 @@ from collections import Counter
 import pytest
 
 import weaviate
+from tests.support import definitions
 from tests.support.definitions import prop, uid
 from tests.support.servers import NEWEST
 
@@ -38,11 +39,7 @@ def name(client, make_class):
 
 
 def rows(query):
-    answer = query.with_tenant("anna").do()
-    assert "errors" not in answer
-    (root,) = answer["data"].values()
-    (found,) = root.values()
-    return found
+    return definitions.rows(query.with_tenant("anna"))
 
 
 def pages(query, size, end):

@@ -16,7 +16,7 @@ import pytest
 import weaviate
 from tests.search.program_parts import build_index, built, reload_tenant, without_definitions, write
 from tests.support import servers
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows_in, uid
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 from tests.support.stand_ins import client_of
@@ -83,7 +83,7 @@ def repaired(client, back_end, check):
 
 def numbers(answer):
     """Return `n` of each object, or the count of each group."""
-    ((rows,),) = (root.values() for root in answer["data"].values())
+    rows = rows_in(answer)
     return rows and [row["meta"]["count"] if "meta" in row else row["n"] for row in rows]
 
 

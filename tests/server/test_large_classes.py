@@ -2,13 +2,13 @@
 
 import logging
 from datetime import UTC, datetime, timedelta
-from uuid import NAMESPACE_DNS, uuid5
 
 import pytest
 
 import weaviate
+from tests.search.program_parts import uid as uuid_of
 from tests.support import local_mode
-from tests.support.definitions import prop
+from tests.support.definitions import prop, rows_in
 from tests.support.servers import NEWEST
 
 pytestmark = [
@@ -27,10 +27,6 @@ def row(n):
 
 def day(number):
     return (START + timedelta(hours=number)).strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
-def uuid_of(n):
-    return str(uuid5(NAMESPACE_DNS, str(n)))
 
 
 def write(client, name, rows, spell=str):
@@ -62,8 +58,7 @@ def where(name, operator, value):
 
 
 def numbers(query):
-    ((rows,),) = (root.values() for root in query.do()["data"].values())
-    return [each["meta"]["count"] if "meta" in each else each["n"] for each in rows]
+    return [each["meta"]["count"] if "meta" in each else each["n"] for each in rows_in(query.do())]
 
 
 def walk(query, size, end):

@@ -7,6 +7,7 @@ import math
 import pytest
 
 import weaviate
+from tests.support.definitions import rows
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.get import HybridFusion, LinkTo
 from weaviate.schema import Tenant
@@ -46,12 +47,6 @@ def client(connect):
         yield client
         for name in (CLASS, TENANTS):
             client.schema.delete_class(name)
-
-
-def rows(query):
-    answer = query.do()
-    assert "errors" not in answer, answer
-    return answer["data"]["Get"][CLASS]
 
 
 def numbers(query):

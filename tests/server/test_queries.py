@@ -10,6 +10,8 @@ import uuid
 import pytest
 from gql import gql
 
+from tests.support.definitions import rows
+
 CLASS = "QueryProbe"
 NASTY = [
     "plain",
@@ -73,9 +75,7 @@ def client(connect):
 
 
 def numbers(query) -> list[int]:
-    answer = query.do()
-    assert "errors" not in answer, answer
-    return [row["number"] for row in answer["data"]["Get"][CLASS]]
+    return [row["number"] for row in rows(query)]
 
 
 def test_every_string_is_stored_and_found_unchanged(client):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows, uid
 from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http_without_graphql", NEWEST, reason="the same as other forms")
@@ -24,13 +24,6 @@ def names(client, make_class):
         link = [{"beacon": f"weaviate://localhost/{document}/{uid(100 + n)}"}]
         client.data_object.create(values | {"document": link}, chunk, uid(position), vector=[1.0, position])
     return chunk, document
-
-
-def rows(query):
-    answer = query.do()
-    assert "errors" not in answer
-    (found,) = answer["data"]["Get"].values()
-    return found
 
 
 def groups(query):

@@ -6,7 +6,7 @@ import pytest
 
 import weaviate
 from tests.support import blocking_facade
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows_in, uid
 from weaviate.local import ProductionWarning
 
 pytestmark = [
@@ -33,8 +33,7 @@ def name(client, make_class):
 
 
 def titles(answer):
-    (rows,) = answer["data"]["Get"].values()
-    return [row["title"] for row in rows]
+    return [row["title"] for row in rows_in(answer)]
 
 
 @EACH_SEARCH

@@ -33,9 +33,17 @@ def declare(name, data_type, *nested):
     return {"name": name, "dataType": [data_type], **({"nestedProperties": list(nested)} if nested else {})}
 
 
-def rows(query):
-    (found,) = query.do()["data"]["Get"].values()
+def rows_in(answer):
+    """Return the objects or groups of an answer for one class."""
+    (by_class,) = answer["data"].values()
+    (found,) = by_class.values()
     return found
+
+
+def rows(query):
+    answer = query.do()
+    assert "errors" not in answer, answer
+    return rows_in(answer)
 
 
 def ids(objects):
