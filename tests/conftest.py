@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+import weaviate
 from tests.support import parts, ray_cluster, servers
 from tests.support.parts import versions_for
 from tests.support.paths import ROOT
@@ -85,6 +86,13 @@ def weaviate_server(request: pytest.FixtureRequest, server: ServerFactory) -> se
 def weaviate_url(weaviate_server: servers.Server) -> str:
     """The URL of `weaviate_server`."""
     return weaviate_server.url
+
+
+@pytest.fixture
+def client() -> Iterator[weaviate.Client]:
+    """A client of an empty local server. tests/server has one for each back end in its place."""
+    with weaviate.Client(":memory:") as client:
+        yield client
 
 
 @pytest.fixture(scope="session")

@@ -71,12 +71,11 @@ def test_another_type_of_index_for_a_named_vector_voids_the_whole_update(exchang
         ("hfresh", {"vectorIndexConfig": {"replicas": 5}}),
     ],
 )
-def test_the_way_out_that_a_refusal_names_works(index, change):
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Article", "vectorIndexType": index})
+def test_the_way_out_that_a_refusal_names_works(client, index, change):
+    client.schema.create_class({"class": "Article", "vectorIndexType": index})
 
-        with pytest.raises(weaviate.UnexpectedStatusCodeException, match=r"client\.schema\.apply"):
-            client.schema.update_config("Article", change)
-        client.schema.apply({"class": "Article", **change})
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match=r"client\.schema\.apply"):
+        client.schema.update_config("Article", change)
+    client.schema.apply({"class": "Article", **change})
 
-        assert flat(change).items() <= flat(client.schema.get("Article")).items()
+    assert flat(change).items() <= flat(client.schema.get("Article")).items()

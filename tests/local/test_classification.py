@@ -2,30 +2,24 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 import weaviate
 from tests.support.definitions import uid
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
 
 @pytest.fixture
-def client() -> Iterator[weaviate.Client]:
+def client(client: weaviate.Client) -> weaviate.Client:
     """Two labels, an object that has each, and one that has none."""
-    with weaviate.Client(":memory:") as made:
-        made.schema.create_class({"class": "Label"})
-        properties = [{"name": "text", "dataType": ["text"]}, {"name": "label", "dataType": ["Label"]}]
-        made.schema.create_class({"class": "Article", "properties": properties})
-        for number in (1, 2):
-            made.data_object.create({}, "Label", uid(number))
-            made.data_object.create({"text": "x"}, "Article", uid(number), vector=[number, 1])
-            made.data_object.reference.add(uid(number), "label", uid(number), "Article", "Label")
-        made.data_object.create({"text": "x"}, "Article", uid(3), vector=[2, 1.1])
-        yield made
+    client.schema.create_class({"class": "Label"})
+    properties = [{"name": "text", "dataType": ["text"]}, {"name": "label", "dataType": ["Label"]}]
+    client.schema.create_class({"class": "Article", "properties": properties})
+    for number in (1, 2):
+        client.data_object.create({}, "Label", uid(number))
+        client.data_object.create({"text": "x"}, "Article", uid(number), vector=[number, 1])
+        client.data_object.reference.add(uid(number), "label", uid(number), "Article", "Label")
+    client.data_object.create({"text": "x"}, "Article", uid(3), vector=[2, 1.1])
+    return client
 
 
 def classified(client: weaviate.Client, kind: str = "knn", k: int = 1) -> dict:

@@ -2,23 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 import weaviate
 from tests.support.definitions import uid
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
 
 @pytest.fixture
-def client() -> Iterator[weaviate.Client]:
-    with weaviate.Client(":memory:") as made:
-        made.schema.create_class({"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]})
-        made.data_object.create({"title": "Tides"}, "Article", uid(1))
-        yield made
+def client(client: weaviate.Client) -> weaviate.Client:
+    client.schema.create_class({"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]})
+    client.data_object.create({"title": "Tides"}, "Article", uid(1))
+    return client
 
 
 def test_the_client_recognizes_an_object_that_exists_by_the_text(client: weaviate.Client) -> None:

@@ -110,10 +110,9 @@ def test_a_search_by_an_empty_vector_is_an_error(query: str) -> None:
     assert "vector of the search is empty" in errors[0]["message"]
 
 
-def test_a_hybrid_search_without_a_vectorizer_says_how_to_give_the_vector() -> None:
-    with weaviate.Client(":memory:") as client:
-        client.data_object.create({"title": "sea"}, "Article", vector=[1, 0])
+def test_a_hybrid_search_without_a_vectorizer_says_how_to_give_the_vector(client: weaviate.Client) -> None:
+    client.data_object.create({"title": "sea"}, "Article", vector=[1, 0])
 
-        errors = client.query.get("Article", ["title"]).with_hybrid("sea").do()["errors"]
+    errors = client.query.get("Article", ["title"]).with_hybrid("sea").do()["errors"]
 
     assert 'with_hybrid("sea", vector=[...])' in errors[0]["message"]

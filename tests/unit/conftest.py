@@ -2,7 +2,6 @@ from contextlib import closing
 
 import pytest
 
-import weaviate
 from tests.support.proxy import Proxy
 
 
@@ -16,9 +15,3 @@ def proxy():
             client.data_object.create({"n": n, "title": "T" * (n + 1), "details": {"isbn": "1"}}, "Book", vector=[1, n])
         proxy.asked()
         yield proxy
-
-
-@pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        yield client

@@ -183,10 +183,9 @@ def test_a_hybrid_clause_is_made_by_name():
     assert (clause.query, clause.alpha, clause.vector) == ("sea", 0.5, [1.0])
 
 
-def test_errors_of_a_query_are_in_its_answer():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Article"})
-        answer = client.query.get("NoSuchClass", ["title"]).do()
+def test_errors_of_a_query_are_in_its_answer(client):
+    client.schema.create_class({"class": "Article"})
+    answer = client.query.get("NoSuchClass", ["title"]).do()
 
     assert answer.keys() == {"errors"}
 

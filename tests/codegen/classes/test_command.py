@@ -8,7 +8,6 @@ import subprocess
 import pytest
 from weaviate_codegen.cli import main
 
-import weaviate
 from tests.support.paths import ROOT
 from tests.support.tools import environment, installed, run_python
 from tests.support.web_servers import free_port
@@ -68,10 +67,9 @@ def test_the_order_of_classes_properties_and_targets_does_not_matter(generate, o
     assert out.read_bytes() == first
 
 
-def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(generate, out):
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(str(LIBRARY))
-        assert generate(client.schema.get()) == 0
+def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(client, generate, out):
+    client.schema.create(str(LIBRARY))
+    assert generate(client.schema.get()) == 0
 
     modules = out, ROOT / "tests" / "typing" / "typed_library.py"
     ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in modules)

@@ -53,8 +53,7 @@ def refer(batch, source, target, tenant=None):
     batch.add_reference(source, "Article", "by", target, "Article", tenant)
 
 
-def test_objects_that_refer_to_earlier_ones_take_few_requests_and_keep_their_order(make_batch):
-    server = FaultServer()
+def test_objects_that_refer_to_earlier_ones_take_few_requests_and_keep_their_order(server, make_batch):
     batch = make_batch(server)
 
     for source, target in ((1, 0), (3, 2)):
@@ -189,8 +188,7 @@ def test_a_request_that_is_too_large_is_split(make_batch):
     assert {id for _, _, id in server.objects} == {*IDS} - {IDS[4]}
 
 
-def test_an_import_goes_on_when_the_message_api_is_switched_off(make_batch, clock):
-    server = FaultServer()
+def test_an_import_goes_on_when_the_message_api_is_switched_off(server, make_batch, clock):
     batch = make_batch(server, batch_size=2)
 
     add(batch, *IDS[:4])
@@ -329,8 +327,9 @@ def stall(server, clock, seconds):
 
 
 @pytest.mark.parametrize(("seconds", "stored", "reported"), [(7, 1, []), (25, 2, [None]), (math.inf, 1, [])])
-def test_a_reference_that_a_stalled_node_holds_is_stored_once_or_reported(make_batch, clock, seconds, stored, reported):
-    server = FaultServer()
+def test_a_reference_that_a_stalled_node_holds_is_stored_once_or_reported(
+    server, make_batch, clock, seconds, stored, reported
+):
     batch = make_batch(server)
     add(batch, *IDS[:2])
     batch.flush()
@@ -342,8 +341,7 @@ def test_a_reference_that_a_stalled_node_holds_is_stored_once_or_reported(make_b
     assert (server.references.total(), [item.stored for item in batch.failed_references]) == (stored, reported)
 
 
-def test_what_the_late_write_of_an_object_undoes_is_sent_again(make_batch, clock):
-    server = FaultServer()
+def test_what_the_late_write_of_an_object_undoes_is_sent_again(server, make_batch, clock):
     batch = make_batch(server)
     stall(server, clock, 25)
     add(batch, *IDS[:2])
@@ -355,8 +353,7 @@ def test_what_the_late_write_of_an_object_undoes_is_sent_again(make_batch, clock
     assert (server.references.total(), len(server.batches), batch.snapshot().stored) == (1, 4, 3)
 
 
-def test_the_late_write_of_an_object_does_not_replace_a_later_one(make_batch, clock):
-    server = FaultServer()
+def test_the_late_write_of_an_object_does_not_replace_a_later_one(server, make_batch, clock):
     batch = make_batch(server)
     stall(server, clock, 25)
     add(batch, IDS[0], n=1)

@@ -170,8 +170,7 @@ def test_latency_does_not_keep_dynamic_sizes_small():
     assert settled_size(FaultServer(), Clock(), lambda count: 0.02 + count / 10_000) == MAX_DYNAMIC_SIZE
 
 
-def test_a_busy_node_gets_smaller_requests():
-    server = FaultServer()
+def test_a_busy_node_gets_smaller_requests(server):
     server.nodes = [
         {"batchStats": {"queueLength": 80, "ratePerSecond": 10}},
         {"batchStats": {"queueLength": 0, "ratePerSecond": 0}},
@@ -230,8 +229,7 @@ def test_a_users_transport_gets_the_request_for_statistics_in_the_calling_thread
 
 
 @pytest.mark.parametrize("nodes", [[{}], None, [{"batchStats": {"queueLength": "many"}}]])
-def test_nodes_without_statistics_change_nothing(nodes):
-    server = FaultServer()
+def test_nodes_without_statistics_change_nothing(server, nodes):
     server.nodes = nodes
     assert settled_size(server, Clock(), lambda count: 1e-3 + count / 10_000) == MAX_DYNAMIC_SIZE
 

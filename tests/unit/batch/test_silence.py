@@ -134,9 +134,8 @@ def test_an_error_of_one_item_costs_no_request(run, error):
 
 
 @pytest.mark.filterwarnings("ignore:Dep002")
-def test_an_object_that_the_shard_skipped_for_a_later_one_with_its_uuid_fails_with_that_one():
+def test_an_object_that_the_shard_skipped_for_a_later_one_with_its_uuid_fails_with_that_one(server):
     refused = {"status": "FAILED", "errors": {"error": [{"message": "new node has a vector with length 1"}]}}
-    server = FaultServer()
     server._store = lambda item: item | {"result": refused if item["properties"] else {"status": "SUCCESS"}}
     batch = batch_on(server, batch_size=None)
     for properties in ({}, {"n": 1}):

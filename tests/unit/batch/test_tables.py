@@ -207,7 +207,7 @@ def test_a_property_named_vector_stays_one():
     assert properties(pa.table({"vector": ["airborne"]})) == [{"vector": "airborne"}]
 
 
-def test_a_bad_value_fails_only_its_row():
+def test_a_bad_value_fails_only_its_row(server):
     table = pa.table(
         {
             "key": [ID, "7", ID, ID, ID],
@@ -216,7 +216,6 @@ def test_a_bad_value_fails_only_its_row():
             "embedding": [[0.5], [0.5], [0.5], [0.5], [float("nan")]],
         }
     )
-    server = FaultServer()
 
     with pytest.warns(UserWarning, match="^4 of 5 objects were not stored"):
         result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding")

@@ -89,9 +89,8 @@ def test_four_workers_send_four_requests_at_once():
 
 
 @pytest.mark.parametrize("kind", ["reference", "object with the same uuid"])
-def test_items_wait_for_objects_that_another_thread_sends(kind):
+def test_items_wait_for_objects_that_another_thread_sends(server, kind):
     first, second, may_answer = threading.Event(), threading.Event(), threading.Event()
-    server = FaultServer()
 
     def wait(items):
         if first.is_set():

@@ -12,7 +12,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-import weaviate
 from tests.support.stand_ins import UUID, client_of
 from weaviate import Config, ConsistencyLevel, Retry
 from weaviate.exceptions import (
@@ -352,13 +351,10 @@ def test_a_class_in_the_place_of_additional_properties(name):
 
 
 @pytest.mark.parametrize("read", [lambda data: next(data.iterate("Artcle")), lambda data: next(data.export("Artcle"))])
-def test_reading_a_misspelled_class_names_the_closest_one(read):
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Article"})
+def test_reading_a_misspelled_class_names_the_closest_one(client, read):
+    client.schema.create_class({"class": "Article"})
 
-        with pytest.raises(
-            UnexpectedStatusCodeException, match="Artcle does not exist, did you mean 'Article'"
-        ) as caught:
-            read(client.data_object)
+    with pytest.raises(UnexpectedStatusCodeException, match="Artcle does not exist, did you mean 'Article'") as caught:
+        read(client.data_object)
 
     assert caught.value.status_code == 404

@@ -2,7 +2,6 @@
 
 import pytest
 
-import weaviate
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article
 from weaviate.exceptions import QueryAttributeError, QueryTypeError, QueryValueError
@@ -11,9 +10,8 @@ BEACON = f"weaviate://localhost/Author/{UUID}"
 
 
 @pytest.fixture(params=[("Article", "title"), (Article, Article.title)], ids=["names", "typed"])
-def query(request):
-    with weaviate.Client(":memory:") as client:
-        yield client.query.get(*request.param)
+def query(client, request):
+    return client.query.get(*request.param)
 
 
 @pytest.mark.parametrize(

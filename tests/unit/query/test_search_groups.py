@@ -90,12 +90,11 @@ def test_integers_that_graphql_returns_as_null_warn(value, expected):
             assert counts(grouped(client, "time")) == expected
 
 
-def test_local_mode_warns_if_it_gets_the_search_without_the_workaround():
-    with weaviate.Client(":memory:") as client:
-        client.data_object.create({"text": "tides", "page": 1}, "Chunk")
+def test_local_mode_warns_if_it_gets_the_search_without_the_workaround(client):
+    client.data_object.create({"text": "tides", "page": 1}, "Chunk")
 
-        with pytest.warns(ProductionWarning, match="finds no groups") as caught:
-            assert counts(grouped(client.with_options(repairs=False), "page")) == [1]
+    with pytest.warns(ProductionWarning, match="finds no groups") as caught:
+        assert counts(grouped(client.with_options(repairs=False), "page")) == [1]
 
     assert caught[0].filename == __file__
 

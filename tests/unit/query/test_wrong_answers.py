@@ -6,7 +6,6 @@ from datetime import UTC, datetime
 import httpx
 import pytest
 
-import weaviate
 from tests.support.stand_ins import UUID, client_of
 
 
@@ -39,13 +38,12 @@ USES = {
 @pytest.mark.parametrize(
     ("near", "far", "side"), [(1678, 1677, "before"), (2262, 2263, "after"), (2024, 9999, "after")]
 )
-def test_a_far_date(use, near, far, side):
-    with weaviate.Client(":memory:") as client:
-        client.data_object.create({"at": datetime(2024, 1, 1, tzinfo=UTC)}, "Event", UUID)
+def test_a_far_date(client, use, near, far, side):
+    client.data_object.create({"at": datetime(2024, 1, 1, tzinfo=UTC)}, "Event", UUID)
 
-        USES[use](client, f"{near}-01-01T00:00:00Z")
-        with pytest.warns(UserWarning, match=f"has a date {side}"):
-            USES[use](client, f"{far}-01-01T00:00:00Z")
+    USES[use](client, f"{near}-01-01T00:00:00Z")
+    with pytest.warns(UserWarning, match=f"has a date {side}"):
+        USES[use](client, f"{far}-01-01T00:00:00Z")
 
 
 def test_a_filter_in_a_hybrid_aggregate():

@@ -456,23 +456,21 @@ def test_a_schema_that_can_not_be_read():
 @pytest.mark.parametrize(
     ("given", "correct"), [("str", "text"), ("float", "number"), ("bool[]", "boolean[]"), ("datetime", "date")]
 )
-def test_a_type_of_python_is_refused_with_the_data_type_to_use(given, correct):
+def test_a_type_of_python_is_refused_with_the_data_type_to_use(client, given, correct):
     new = {"name": "new", "dataType": [given]}
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Old"})
+    client.schema.create_class({"class": "Old"})
 
-        with pytest.raises(SchemaValidationException, match=f"property new: .* use {re.escape(repr(correct))}"):
-            client.schema.create_class({"class": "Article", "properties": [new]})
-        with pytest.raises(SchemaValidationException, match=f"property new: .* use {re.escape(repr(correct))}"):
-            client.schema.property.create("Old", new)
+    with pytest.raises(SchemaValidationException, match=f"property new: .* use {re.escape(repr(correct))}"):
+        client.schema.create_class({"class": "Article", "properties": [new]})
+    with pytest.raises(SchemaValidationException, match=f"property new: .* use {re.escape(repr(correct))}"):
+        client.schema.property.create("Old", new)
 
-        assert not client.schema.exists("Article")
+    assert not client.schema.exists("Article")
 
 
-def test_a_class_may_have_the_name_of_a_python_type():
+def test_a_class_may_have_the_name_of_a_python_type(client):
     reference = {"name": "to", "dataType": ["float"]}
-    with weaviate.Client(":memory:") as client:
-        client.schema.create({"classes": [{"class": "Boat", "properties": [reference]}, {"class": "Float"}]})
-        client.schema.create_class({"class": "Ship", "properties": [reference]})
+    client.schema.create({"classes": [{"class": "Boat", "properties": [reference]}, {"class": "Float"}]})
+    client.schema.create_class({"class": "Ship", "properties": [reference]})
 
-        assert client.schema.get("Ship")["properties"][0]["dataType"] == ["Float"]
+    assert client.schema.get("Ship")["properties"][0]["dataType"] == ["Float"]
