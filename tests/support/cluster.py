@@ -145,19 +145,6 @@ class ClusterNode(ScriptedLocalMode):
         return answer(200, {"nodes": [each | {"name": f"node{number}"} for number, each in enumerate(nodes, 1)]})
 
 
-class AsyncNode:
-    only_forwards = True
-
-    def __init__(self, node):
-        self._node = node
-
-    async def send(self, request, deadline):
-        return self._node.send(request, deadline)
-
-    async def close(self):
-        pass
-
-
 class Replica:
     """The objects of the class in one local server. They are written and read without the client."""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import signal
 import sys
@@ -106,6 +107,22 @@ class ScriptedLocalMode:
 
     def close(self) -> None:
         """Stay open, because several clients may use it."""
+
+
+class AsyncTransport:
+    """A blocking transport for an asyncio client."""
+
+    only_forwards = True
+
+    def __init__(self, transport: Transport) -> None:
+        self._transport = transport
+
+    async def send(self, request: Request, deadline: Deadline) -> Response:
+        await asyncio.sleep(0)
+        return self._transport.send(request, deadline)
+
+    async def close(self) -> None:
+        pass
 
 
 def not_on_windows(reason: str) -> pytest.MarkDecorator:
@@ -226,3 +243,10 @@ def serving(respond: Callable[[Request], Response]) -> Iterator[str]:
     with running(HttpServer("127.0.0.1", 0)) as front:
         front.respond = respond
         yield front.url
+
+
+@contextmanager
+def client_behind(script: Callable[..., Response]) -> Iterator[weaviate.Client]:
+    """A client that reaches local mode over HTTP. Each request goes to `script`, as in `ScriptedLocalMode`."""
+    with serving(partial(ScriptedLocalMode(script).send, deadline=Deadline())) as url, weaviate.Client(url) as client:
+        yield client

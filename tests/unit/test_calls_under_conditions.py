@@ -20,8 +20,8 @@ import pytest
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
-from tests.support.cluster import ALIAS, CLASS, AsyncNode
-from tests.support.stand_ins import URL
+from tests.support.cluster import ALIAS, CLASS
+from tests.support.stand_ins import URL, AsyncTransport
 from tests.unit.conditions.calls import CALLS, VECTOR, Caller, Note, NoteOfTenant
 from tests.unit.conditions.faults import BEFORE, DRAFT, FAULTS, NodeWithFaults
 from weaviate.exceptions import WeaviateBaseError
@@ -259,7 +259,7 @@ def _waits_take_no_time(monkeypatch):
 @contextmanager
 def connected(node, conditions, level, *, is_asyncio):
     config = weaviate.Config(vectors="numpy" if "numpy" in conditions else "list")
-    connect, transport = (blocking_client, AsyncNode(node)) if is_asyncio else (weaviate.Client, node)
+    connect, transport = (blocking_client, AsyncTransport(node)) if is_asyncio else (weaviate.Client, node)
     with connect(url=URL, transport=transport, additional_config=config) as client:
         client._connection.apis.prefers_messages = True  # as it does over a network
         typed = NoteOfTenant if node.tenant else Note

@@ -4,8 +4,8 @@ import pytest
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
-from tests.support.cluster import ALIAS, CLASS, Asked, AsyncNode
-from tests.support.stand_ins import URL, Clock, answer
+from tests.support.cluster import ALIAS, CLASS, Asked
+from tests.support.stand_ins import URL, AsyncTransport, Clock, answer
 from tests.unit.conditions.calls import FIRST, TIDES, Note, NoteOfTenant
 from tests.unit.conditions.faults import BEFORE, ONE, TWO, NodeWithFaults
 from weaviate.connect.base_connection import BaseConnection
@@ -48,7 +48,7 @@ def connect(request, clock):
     def connect(*conditions, has_replicas=True, **settings):
         node = NodeWithLostLeader(clock, conditions, has_replicas=has_replicas)
         create, transport = (
-            (weaviate.Client, node) if request.param == "blocking" else (blocking_client, AsyncNode(node))
+            (weaviate.Client, node) if request.param == "blocking" else (blocking_client, AsyncTransport(node))
         )
         manager = create(url=URL, transport=transport, additional_config=weaviate.Config(retry=None, **settings))
         clients.append(manager)

@@ -6,8 +6,7 @@ import threading
 
 import pytest
 
-from tests.support.cluster import AsyncNode
-from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import AsyncTransport, Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
 from weaviate import WeaviateErrorRetryConf
 from weaviate.batch.delivery import Delivery
@@ -452,7 +451,7 @@ def test_the_rules_run_in_asyncio_too():
     async def sleep(seconds):
         clock.sleep(seconds)
 
-    connection = connection_over(AsyncNode(server), clock=clock, retry=Retry())
+    connection = connection_over(AsyncTransport(server), clock=clock, retry=Retry())
     settings = BatchSettings(2.0)
     for id in IDS:
         queue.add("object", "Article", id, None, encode_object({"n": 1}, "Article", id, None, None)[0])

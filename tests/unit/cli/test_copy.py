@@ -100,20 +100,13 @@ def test_an_interrupted_copy_goes_on(command: Command, tmp_path: Path) -> None:
 def test_a_copy_goes_on_after_ctrl_c_at_any_request(command: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     servers, requests, stop_at = {"source": Server()}, count(1), 0
 
-    class Interrupting:
-        def __init__(self, name: str) -> None:
-            self.name = name
-
-        def send(self, request: Request, _deadline: object) -> Response:
+    def connect(name: str, *_: object, **__: object) -> weaviate.Client:
+        def respond(request: Request) -> Response:
             if next(requests) == stop_at:
                 _thread.interrupt_main()  # batches are sent by other threads
-            return servers[self.name].respond(request)
+            return servers[name].respond(request)
 
-        def close(self) -> None:
-            pass
-
-    def connect(name: str, *_: object, **__: object) -> weaviate.Client:
-        return weaviate.Client(":memory:", transport=Interrupting(name))
+        return weaviate.Client(":memory:", transport=ScriptedTransport([respond]))
 
     monkeypatch.setattr("weaviate.cli.command_line.connect", connect)
     source = connect("source")

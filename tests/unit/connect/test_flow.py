@@ -6,7 +6,7 @@ import pytest
 import weaviate_rest.models as models
 from weaviate_rest import Operation
 
-from tests.support.stand_ins import UUID, Clock, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import UUID, AsyncTransport, Clock, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause, drive, drive_async, intercept, respond
@@ -17,17 +17,6 @@ from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 def operation(method, path, body=None, **parts):
     values = {"operation_id": "some.call", "path_values": {}, "query": {}, "headers": {}, "success": (200,)}
     return Operation(**values | parts, method=method, path=path, body=body, parse=lambda status, value: value)
-
-
-class AsyncTransport:
-    """The same script for an asyncio client."""
-
-    def __init__(self, transport):
-        self.transport = transport
-
-    async def send(self, request, deadline):
-        await asyncio.sleep(0)
-        return self.transport.send(request, deadline)
 
 
 def run_in_task(transport, flow, *, clock=None, **settings):

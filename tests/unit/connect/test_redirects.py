@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.stand_ins import ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import ScriptedTransport, answer, client_by, connection_over
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError
 
@@ -52,13 +52,8 @@ def redirected(url, status, location):
 
 
 def client_of(handle) -> weaviate.Client:
-    def answer(request: httpx.Request) -> httpx.Response:
-        if request.url.path == "/v1/meta":
-            return httpx.Response(200, json={"version": "1.39.0"})
-        return handle(request)
-
-    key = weaviate.AuthApiKey("key")
-    return weaviate.Client("http://t", key, startup_period=None, transport=httpx.MockTransport(answer))
+    client, _ = client_by(handle, auth_client_secret=weaviate.AuthApiKey("key"), additional_config=weaviate.Config())
+    return client
 
 
 def test_a_write_is_repeated_as_it_was():

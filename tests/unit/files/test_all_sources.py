@@ -13,10 +13,9 @@ from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 import weaviate
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, cell_of, written
 from weaviate.connect.transport import Response
-from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 
 WITH_LISTS = FORMS[:6]
@@ -268,13 +267,11 @@ def test_a_named_index_makes_no_row_fail(books, index):
 
 
 def test_a_user_who_may_only_write(caplog):
-    server = Server()
-
-    def respond(request):
+    def respond(request, send):
         is_allowed = "/schema" not in request.target and request.method != "HEAD"
-        return server.respond(request) if is_allowed else Response(403, {}, b"")
+        return send(request) if is_allowed else Response(403, {}, b"")
 
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         result = client.batch.import_objects([{"sum": CHECKSUM, "note": None}], "Book", uuid="content")
 
     assert result.stored == 1

@@ -6,9 +6,7 @@ import pandas as pd
 import polars as pl
 import pytest
 
-import weaviate
-from tests.support.stand_ins import serving
-from weaviate.local.server import Server
+from tests.support.stand_ins import client_behind
 from weaviate.util import generate_uuid5
 
 
@@ -68,13 +66,13 @@ def test_many_rows_keep_their_uuids(books):
 
 
 def test_other_rows_are_not_looked_up():
-    server, targets = Server(), []
+    targets = []
 
-    def respond(request):
+    def respond(request, send):
         targets.append(request.target.rpartition("/")[2])
-        return server.respond(request)
+        return send(request)
 
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.data_object.create({"title": "a"}, "Book")
         targets.clear()
         client.batch.import_objects([{"title": "b", "vector": [1.0]}], "Book", uuid="content")

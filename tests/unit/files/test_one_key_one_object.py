@@ -6,10 +6,9 @@ import pandas
 import pytest
 
 import weaviate
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
-from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 
 WRITES = {
@@ -145,14 +144,14 @@ def test_new_rows_beside_many_with_one_id_do_not_warn(books):
 
 
 def test_text_keys_cost_two_requests_and_a_refused_look_up_is_reported(caplog):
-    server, targets, refused = Server(), [], []
+    targets, refused = [], []
 
-    def respond(request):
+    def respond(request, send):
         targets.append(request.target.partition("?")[0].rpartition("/")[2])
-        return Response(403, {}, b"") if targets[-1] in refused else server.respond(request)
+        return Response(403, {}, b"") if targets[-1] in refused else send(request)
 
     rows = rows_of("abcdefgh")
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.batch.import_objects(rows, "Book", uuid="sku")
         assert not {"objects", "aliases"} & set(targets)
         targets.clear()
@@ -168,14 +167,14 @@ def test_text_keys_cost_two_requests_and_a_refused_look_up_is_reported(caplog):
 @pytest.mark.parametrize("write", ["import", "upsert"])
 @pytest.mark.parametrize(("status", "body"), [(404, b""), (405, b""), (500, b"No handler"), (200, b""), (200, b"{}")])
 def test_a_mock_needs_to_answer_no_look_up(write, status, body):
-    server, is_mock = Server(), False
+    is_mock = False
 
-    def respond(request):
+    def respond(request, send):
         is_write = request.method in {"PATCH", "POST"} and "objects" in request.target
         is_known = is_write or any(part in request.target for part in ("/schema", "/meta", "/.well-known"))
-        return Response(status, {}, body) if is_mock and not is_known else server.respond(request)
+        return Response(status, {}, body) if is_mock and not is_known else send(request)
 
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.batch.import_objects(rows_of([1]), "Book", uuid="sku")
         is_mock = True
 
@@ -186,13 +185,11 @@ def test_a_mock_needs_to_answer_no_look_up(write, status, body):
 
 
 def test_a_key_for_one_tenant_finds_other_spellings(caplog):
-    server = Server()
-
-    def respond(request):
+    def respond(request, send):
         lists_objects = request.method == "GET" and request.target.startswith("/v1/objects?")
-        return Response(403, {}, b"") if lists_objects else server.respond(request)
+        return Response(403, {}, b"") if lists_objects else send(request)
 
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.schema.create_class({"class": "Book", "multiTenancyConfig": {"enabled": True}})
         client.schema.add_class_tenants("Book", ["anna"])
         anna = client.with_options(tenant="anna")
@@ -204,14 +201,14 @@ def test_a_key_for_one_tenant_finds_other_spellings(caplog):
 
 
 def test_without_queries_rows_cost_no_request_for_a_spelling_that_no_sampled_object_has():
-    server, methods = Server(), []
+    methods = []
 
-    def respond(request):
+    def respond(request, send):
         methods.append(request.method)
         is_query = request.target.endswith(("/graphql", "/Search"))
-        return Response(403, {}, b"") if is_query else server.respond(request)
+        return Response(403, {}, b"") if is_query else send(request)
 
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.batch.import_objects(rows_of([0]), "Book", uuid="sku")
 
         assert client.batch.import_objects(rows_of(range(30)), "Book", uuid="sku").stored == 30

@@ -11,9 +11,8 @@ import pytest
 
 import weaviate
 from tests.support.definitions import typed
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import client_behind
 from weaviate.connect.transport import Response
-from weaviate.local.server import Server
 from weaviate.util import generate_uuid5
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
@@ -396,13 +395,11 @@ def test_functions_get_the_rows_of_the_file(client, tmp_path):
 
 
 def test_a_user_who_may_not_read_the_schema(tmp_path):
-    server = Server()
-
-    def respond(request):
-        return Response(403, {}, b"") if "/schema" in request.target else server.respond(request)
+    def respond(request, send):
+        return Response(403, {}, b"") if "/schema" in request.target else send(request)
 
     (tmp_path / "a.jsonl").write_text('{"title": "Waves"}\n')
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         result = client.batch.import_objects(tmp_path / "a.jsonl", "Book")
 
     assert result.stored == 1

@@ -5,11 +5,10 @@ import asyncio
 import pytest
 
 import weaviate
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.local.server import Server
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -85,15 +84,15 @@ def test_skipping_needs_a_key(books, form):
 
 
 def test_uuids_are_looked_up_in_bulk_and_a_refused_look_up_is_no_answer():
-    server, methods, refused = Server(), [], []
+    methods, refused = [], []
 
-    def respond(request):
+    def respond(request, send):
         methods.append(request.method)
         is_read = request.method == "HEAD" or request.target.endswith(("Search", "graphql"))
-        return Response(403, {}, b"") if refused and is_read else server.respond(request)
+        return Response(403, {}, b"") if refused and is_read else send(request)
 
     rows = [{"n": number} for number in range(300)]
-    with serving(respond) as url, weaviate.Client(url) as client:
+    with client_behind(respond) as client:
         client.batch.import_objects(rows, "Book", uuid="n")
         methods.clear()
 
