@@ -442,25 +442,26 @@ def header_or_error(login):
         return error
 
 
+def hold_answer(world, *later_answers):
+    """Let the provider set the first event when it is asked for a token, and answer when the second is set."""
+    asked, release = threading.Event(), threading.Event()
+
+    def hold(request):
+        asked.set()
+        assert release.wait(10)
+        return world.issue(request)
+
+    world.answers[POST] = [hold, *later_answers]
+    return asked, release
+
+
 class TestThreads:
     """Threads meet at the provider: its answer is held back until the test lets it go."""
 
-    def held_world(self):
-        world = World(expires_in=300)
-        asked, release = threading.Event(), threading.Event()
-
-        def hold(request):
-            asked.set()
-            assert release.wait(10)
-            return world.issue(request)
-
-        return world, hold, asked, release
-
     def test_an_expired_token_is_renewed_once_for_all(self):
-        world, hold, asked, release = self.held_world()
-        clock = Clock()
+        world, clock = World(expires_in=300), Clock()
         login = world.log_in(APPLICATION, clock)
-        world.answers[POST] = hold
+        asked, release = hold_answer(world)
         clock.sleep(300)
 
         with ThreadPoolExecutor(16) as threads:
@@ -473,10 +474,9 @@ class TestThreads:
         assert len(world.forms) == 2
 
     def test_nobody_waits_while_the_old_token_is_good(self):
-        world, hold, asked, release = self.held_world()
-        clock = Clock()
+        world, clock = World(expires_in=300), Clock()
         login = world.log_in(APPLICATION, clock)
-        world.answers[POST] = hold
+        asked, release = hold_answer(world)
         clock.sleep(280)
 
         with ThreadPoolExecutor(1) as threads:
@@ -490,10 +490,9 @@ class TestThreads:
         assert len(world.forms) == 2
 
     def test_waiting_for_another_thread_ends_with_the_call(self):
-        world, hold, asked, release = self.held_world()
-        clock = Clock()
+        world, clock = World(expires_in=300), Clock()
         login = world.log_in(APPLICATION, clock)
-        world.answers[POST] = hold
+        asked, release = hold_answer(world)
         clock.sleep(300)
 
         with ThreadPoolExecutor(1) as threads:
@@ -508,10 +507,9 @@ class TestThreads:
         assert renewing.result() == "Bearer access-2"
 
     def test_a_refresh_outlives_the_timeout_of_its_call(self):
-        world, hold, _, release = self.held_world()
-        clock = Clock()
+        world, clock = World(expires_in=300), Clock()
         login = world.log_in(BEARER, clock)
-        world.answers[POST] = hold
+        _, release = hold_answer(world)
         clock.sleep(300)
 
         with pytest.raises(WeaviateTimeoutError, match="refresh timed out"):
@@ -568,14 +566,7 @@ def test_a_refresh_finishes_when_its_request_is_canceled():
 def test_a_child_that_was_forked_during_a_renewal_renews_by_itself():
     world, clock = World(expires_in=300), Clock()
     login = world.log_in(APPLICATION, clock)
-    asked, release = threading.Event(), threading.Event()
-
-    def hold(request):
-        asked.set()
-        assert release.wait(10)
-        return world.issue(request)
-
-    world.answers[POST] = [hold, world.issue]
+    asked, release = hold_answer(world, world.issue)
     clock.sleep(300)
     renewing = threading.Thread(target=login.header)
     renewing.start()
