@@ -2,16 +2,10 @@
 
 import httpx
 
+from tests.support.servers import with_roles
+
 CLASSES = {"ann": "SalaryAnn", "ben": "SalaryBen", "cem": "SalaryCem"}
-SETTINGS = {
-    "DISABLE_GRAPHQL": "true",
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "root,ann,ben,cem",
-    "AUTHENTICATION_APIKEY_USERS": "root,ann,ben,cem",
-    "AUTHORIZATION_RBAC_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
-}
+SETTINGS = with_roles({user: user for user in ("root", *CLASSES)}) | {"DISABLE_GRAPHQL": "true"}
 
 
 def create(url):

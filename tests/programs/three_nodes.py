@@ -12,14 +12,7 @@ from tests.support import servers
 
 NODES = range(3)
 ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"
-WITH_ROLES = {
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": f"{ROOT_KEY},{APPLICATION_KEY}",
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_USERS": "root,application",
-    "AUTHORIZATION_RBAC_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
-}
+WITH_ROLES = servers.with_roles({"root": ROOT_KEY, "application": APPLICATION_KEY})
 """The settings for two users. The user "application" has no role yet."""
 
 

@@ -5,17 +5,12 @@ import pytest
 import weaviate
 from tests.server.issuer import running_issuer
 from tests.support.local_mode import BACK_ENDS, IN_PROCESS
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, with_keys
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.exceptions import AuthenticationFailedException, UnexpectedStatusCodeException
 
 UUID = "00000000-0000-0000-0000-00000000000a"
-KEYS = {
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right-key",
-    "AUTHENTICATION_APIKEY_USERS": "ann",
-}
+KEYS = with_keys({"ann": "right-key"})
 
 
 @pytest.fixture(scope="module")

@@ -32,16 +32,27 @@ WITHOUT_GRAPHQL = f"{NEWEST}_without_graphql"
 CLOUD = f"{NEWEST}_cloud"
 """The name of the back end for tests that has the settings of Weaviate Cloud."""
 
+
+def with_keys(keys: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings of a server that admits only these users, each with its key."""
+    return {
+        "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+        "AUTHENTICATION_APIKEY_ALLOWED_KEYS": ",".join(keys.values()),
+        "AUTHENTICATION_APIKEY_ENABLED": "true",
+        "AUTHENTICATION_APIKEY_USERS": ",".join(keys),
+    }
+
+
+def with_roles(keys: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings of `with_keys` for a server that has roles. The first user may do everything."""
+    return with_keys(keys) | {"AUTHORIZATION_RBAC_ENABLED": "true", "AUTHORIZATION_RBAC_ROOT_USERS": next(iter(keys))}
+
+
 CLOUD_KEY = "root-key"
 CLOUD_SETTINGS = {
     "ALLOWED_VECTOR_INDEX_TYPES": "hfresh",
     "ASYNC_INDEXING": "true",
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": CLOUD_KEY,
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_USERS": "root",
-    "AUTHORIZATION_RBAC_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+    **with_roles({"root": CLOUD_KEY}),
     "DEFAULT_QUANTIZATION": "rq-8",
     "DEFAULT_VECTOR_INDEX": "hfresh",
     "DISABLE_GRAPHQL": "true",

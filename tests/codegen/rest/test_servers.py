@@ -10,6 +10,7 @@ import weaviate
 from tests.codegen.rest import scenario
 from tests.codegen.rest.record_payloads import Server
 from tests.codegen.rest.support import ROOT, SNAPSHOTS, VERSIONS, difference, to_json
+from tests.support.servers import with_roles
 
 SETTINGS = {
     "REPLICA_MOVEMENT_ENABLED": "true",
@@ -18,15 +19,7 @@ SETTINGS = {
     "EXPERIMENTAL_REST_SEARCH_ENABLED": "true",
     "ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT": "true",
 }
-WITH_USERS = {
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "key-of-the-root",
-    "AUTHENTICATION_APIKEY_USERS": "root-user",
-    "AUTHENTICATION_DB_USERS_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ROOT_USERS": "root-user",
-}
+WITH_USERS = with_roles({"root-user": "key-of-the-root"}) | {"AUTHENTICATION_DB_USERS_ENABLED": "true"}
 
 
 @pytest.fixture(autouse=True)
