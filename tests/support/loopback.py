@@ -4,16 +4,20 @@ from __future__ import annotations
 
 import contextlib
 import socket
+import ssl
 import struct
 import threading
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeAlias
 
+from tests.support.paths import ROOT
+
 if TYPE_CHECKING:
-    import ssl
     from collections.abc import Callable, Iterable
 
     Behaviour: TypeAlias = Callable[["Exchange"], bool]
+
+CERTIFICATES = ROOT / "tests" / "unit" / "connect" / "certificates"
 
 
 @dataclass
@@ -81,6 +85,16 @@ def reset(exchange: Exchange) -> bool:
     """The connection is torn down instead of closed."""
     exchange.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
     return False
+
+
+def server_context(name: str = "server", *, ask_client: bool = False) -> ssl.SSLContext:
+    """The TLS settings of a server with one of the `CERTIFICATES`."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(CERTIFICATES / f"{name}.pem")
+    if ask_client:
+        context.load_verify_locations(CERTIFICATES / "authority.pem")
+        context.verify_mode = ssl.CERT_REQUIRED
+    return context
 
 
 class Loopback:

@@ -17,8 +17,6 @@ from weaviate.search.translation import answer_document
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
-METADATA: JsonObject = {}
-
 
 def translate(text: str, *replies: JsonObject | Exception, **variables: Any) -> tuple[JsonObject, list[JsonObject]]:
     """The answer to a query, and the messages that were sent. After `replies`, nothing is found."""
@@ -78,7 +76,7 @@ def row(values: JsonObject, *, references: JsonObject | None = None, **metadata:
     """One result."""
     refs = [{"propName": name, "properties": targets} for name, targets in (references or {}).items()]
     properties = {"nonRefProps": {"fields": values}, "refProps": refs}
-    return {"properties": properties, "metadata": {**METADATA, **metadata}}
+    return {"properties": properties, "metadata": metadata}
 
 
 STORED = reply_with("BatchObjectsReply", {"took": 0.1})

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import ssl
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -11,7 +10,7 @@ import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.loopback import Loopback, respond
+from tests.support.loopback import Loopback, respond, server_context
 from tests.support.tools import run_python
 from tests.unit.cli.commands import Command, Finished
 
@@ -102,9 +101,7 @@ def test_wrong_arguments(command: Command, arguments: list[str], message: str) -
 
 
 def test_the_advice_on_certificates_names_the_options_of_the_command(command: Command, library: Path) -> None:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(Path(__file__).parents[1] / "connect" / "certificates" / "server.pem")
-    with Loopback(respond(), tls=context) as server:
+    with Loopback(respond(), tls=server_context()) as server:
         url = server.url.replace("http:", "https:")
 
         assert "certificate authority with --ca, or" in command("schema", "show", "--url", url).err

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.loopback import Loopback, respond
+from tests.support.loopback import CERTIFICATES, Loopback, respond, server_context
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
@@ -25,7 +25,6 @@ from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network, open_url
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
-CERTIFICATES = Path(__file__).parent / "certificates"
 AUTHORITY = str(CERTIFICATES / "authority.pem")
 AUTHORITY_HASH = "f20e0b1e"  # how OpenSSL finds it in a folder: `openssl x509 -hash`
 CLIENT = str(CERTIFICATES / "client.pem")
@@ -41,15 +40,6 @@ def environment(monkeypatch):
     for name in [*CA_VARIABLES, *PROXY_VARIABLES, *map(str.upper, PROXY_VARIABLES), "REQUEST_METHOD"]:
         monkeypatch.delenv(name, raising=False)
     return monkeypatch
-
-
-def server_context(name="server", *, ask_client=False):
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(CERTIFICATES / f"{name}.pem")
-    if ask_client:
-        context.load_verify_locations(AUTHORITY)
-        context.verify_mode = ssl.CERT_REQUIRED
-    return context
 
 
 @pytest.fixture

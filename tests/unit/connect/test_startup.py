@@ -2,13 +2,11 @@
 
 import asyncio
 import socket
-import ssl
-from pathlib import Path
 
 import pytest
 
 import weaviate
-from tests.support.loopback import Loopback
+from tests.support.loopback import Loopback, server_context
 from tests.support.stand_ins import META, URL, Clock, ScriptedTransport, answer, connection_over
 from weaviate.connect import Deadline, startup
 from weaviate.connect.connection import check_startup_period
@@ -221,9 +219,7 @@ class LikeGo(Loopback):
 
 @pytest.fixture(params=[Loopback, LikeGo])
 def secure_server(request):
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(Path(__file__).parent / "certificates" / "server.pem")
-    with request.param(tls=context) as server:
+    with request.param(tls=server_context()) as server:
         yield server
 
 
