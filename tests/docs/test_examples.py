@@ -20,6 +20,7 @@ from tests.support.pages import (
     LIBRARY_SCHEMA,
     PAGES,
     blocks,
+    provide_library,
     serve_with_stand_ins,
     shown_output,
     uses_library,
@@ -70,9 +71,7 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         write_memories(tmp_path)
         monkeypatch.syspath_prepend(tmp_path)
     if uses_library(page):
-        write_library(tmp_path)
-        monkeypatch.syspath_prepend(tmp_path)
-        monkeypatch.delitem(sys.modules, "library", raising=False)
+        provide_library(tmp_path, monkeypatch)
         with weaviate.Client(server) as client:
             client.schema.create(str(LIBRARY_SCHEMA))
 

@@ -2,7 +2,6 @@
 
 import re
 import runpy
-import sys
 import tomllib
 from pathlib import Path
 
@@ -10,7 +9,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from tests.support.pages import LIBRARY_SCHEMA, blocks, shown_output, write_library
+from tests.support.pages import LIBRARY_SCHEMA, blocks, provide_library, shown_output
 from tests.support.paths import ROOT
 from weaviate import version
 from weaviate.cli.command_line import main as command
@@ -87,9 +86,7 @@ def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypa
 @pytest.mark.usefixtures("downloaded_model")
 def test_the_guide_to_searching_by_meaning_prints_what_it_shows_with_a_real_model(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.delitem(sys.modules, "library", raising=False)
-    write_library(tmp_path)
+    provide_library(tmp_path, monkeypatch)
     namespace = {}
 
     with serve(grpc_port=None, env={}, vectorizer=ModelVectorizer()) as server:

@@ -2,15 +2,13 @@
 
 import asyncio
 import itertools
-import json
 import uuid
 
 import pytest
-from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.support.definitions import declare
-from tests.support.tools import load_module
+from tests.support.tools import generated_module
 
 LAST = "ffffffff-ffff-4fff-8fff-ffffffffffff"
 WAYS_OUT = r"batch\.update_objects, or generate the module with a --required that leaves the property out"
@@ -24,10 +22,8 @@ def letter(*properties, **settings):
 @pytest.fixture
 def module_for(tmp_path):
     def module_for(definition, *required):
-        schema, out = tmp_path / "schema.json", tmp_path / f"letters_{next(NUMBERS)}.py"
-        schema.write_text(json.dumps(definition))
-        assert codegen(["classes", f"--schema={schema}", f"--out={out}", *(f"--required={it}" for it in required)]) == 0
-        return load_module(out)
+        path = tmp_path / f"letters_{next(NUMBERS)}.py"
+        return generated_module(path, definition, *(f"--required={name}" for name in required))
 
     return module_for
 

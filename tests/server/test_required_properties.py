@@ -6,10 +6,9 @@ import re
 
 import pytest
 from pydantic import BaseModel
-from weaviate_codegen.cli import main as codegen
 
 from tests.support.definitions import declare
-from tests.support.tools import load_module
+from tests.support.tools import generated_module
 from weaviate.exceptions import ResultValueError
 
 FIRST, SECOND = "00000000-0000-4000-8000-000000000001", "00000000-0000-4000-8000-000000000002"
@@ -44,12 +43,9 @@ CRATE = {
 @pytest.fixture(scope="module")
 def post(tmp_path_factory):
     """The generated module."""
-    folder = tmp_path_factory.mktemp("required")
-    schema, out = folder / "schema.json", folder / "required_post.py"
-    schema.write_text(json.dumps({"classes": [PARCEL, CRATE]}))
+    path = tmp_path_factory.mktemp("required") / "required_post.py"
     required = [f"--required={name}" for name in ("Parcel.title", "Parcel.weightGrams", "Parcel.stops.city", "Crate.*")]
-    assert codegen(["classes", "--schema", str(schema), "--out", str(out), *required]) == 0
-    return load_module(out)
+    return generated_module(path, {"classes": [PARCEL, CRATE]}, *required)
 
 
 @pytest.fixture

@@ -1,6 +1,5 @@
 """`client.roles` and `client.users`, on real servers with the settings of the guide."""
 
-import sys
 from datetime import UTC, datetime
 from functools import partial
 from uuid import UUID, uuid4
@@ -10,7 +9,7 @@ import pytest
 import weaviate
 from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
-from tests.support.pages import blocks, shown_output, write_library
+from tests.support.pages import blocks, provide_library, shown_output
 from tests.support.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
@@ -45,9 +44,7 @@ def who_has(key, admin):
 
 def test_the_guide_runs_and_prints_what_it_shows(server, capsys, tmp_path, monkeypatch):
     url, namespace = server(NEWEST, SETTINGS).url, {}
-    write_library(tmp_path)
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.delitem(sys.modules, "library", raising=False)
+    provide_library(tmp_path, monkeypatch)
     capsys.readouterr()  # the generator's output is not part of the page
 
     for line, code in blocks(GUIDE, ("python no-run",)):

@@ -1,14 +1,13 @@
 """The tutorial and the recipe for documents, on a server with the settings of the tutorial's `docker run`."""
 
 import re
-import sys
 from importlib import import_module
 
 import pytest
 
 from tests.docs import projects
 from tests.search import modules
-from tests.support.pages import blocks, write_library
+from tests.support.pages import blocks, provide_library
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 from tests.support.tools import run_python
@@ -70,9 +69,7 @@ def test_the_example_for_weaviate_cloud_logs_in_with_its_key(server, tmp_path, m
     settings = {f"AUTHENTICATION_APIKEY_{name}": value for name, value in keys.items()}
     url = server("1.39", {**settings, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false"}).url
     monkeypatch.setenv("WEAVIATE_API_KEY", "secret")
-    write_library(tmp_path)
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.delitem(sys.modules, "library", raising=False)
+    provide_library(tmp_path, monkeypatch)
     namespace = {"library": import_module("library")}
     [(_, code)] = blocks(ROOT / "docs" / "guides" / "connecting.md", ("python no-run",))
 

@@ -1,6 +1,7 @@
 """Reads the examples of the documentation, and generates the modules that they import."""
 
 import re
+import sys
 
 from weaviate_codegen.cli import main as codegen
 
@@ -43,6 +44,13 @@ def uses_library(page):
 
 def write_library(folder):
     codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
+
+
+def provide_library(folder, monkeypatch):
+    """Generate `library`, and let the next import find it in place of that of an earlier test."""
+    write_library(folder)
+    monkeypatch.syspath_prepend(folder)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
 
 
 def write_memories(folder):

@@ -1,12 +1,14 @@
 """Runs the tools that are installed next to this Python, and imports the modules that they write."""
 
 import importlib.util
+import json
 import os
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 
 def installed(tool):
@@ -42,3 +44,11 @@ def load_module(path, name=None):
     module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
     exec(compile(Path(path).read_bytes(), path, "exec"), vars(module))
     return module
+
+
+def generated_module(path, definitions, *options):
+    """Let `weaviate-codegen classes` write the module for these definitions, and import it."""
+    schema = path.with_suffix(".json")
+    schema.write_text(json.dumps(definitions))
+    assert codegen(["classes", f"--schema={schema}", f"--out={path}", *options]) == 0
+    return load_module(path)

@@ -11,7 +11,7 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
 
 import weaviate
-from tests.support.tools import load_module
+from tests.support.tools import generated_module, load_module
 
 RELEASES = Path(__file__).parents[2] / "releases"
 SCHEMA = RELEASES / "library.schema.json"
@@ -128,9 +128,8 @@ def test_a_wrong_one_is_a_validation_error(library, name, content, message):
 
 def test_a_path_can_lead_to_a_class_that_the_module_lacks(tmp_path):
     article = {"class": "Article", "properties": [{"name": "hasAuthors", "dataType": ["Author"]}]}
-    (tmp_path / "schema.json").write_text(json.dumps({"classes": [article]}))
-    main(["classes", "--client", "--schema", str(tmp_path / "schema.json"), "--out", str(tmp_path / "made.py")])
+    made = generated_module(tmp_path / "made.py", {"classes": [article]}, "--client")
 
-    where = TypeAdapter(load_module(tmp_path / "made.py").ArticleWhere)
+    where = TypeAdapter(made.ArticleWhere)
 
     assert where.validate_python(BY_RACHEL) == BY_RACHEL

@@ -1,11 +1,8 @@
 """A typed reference to an object of the wrong class is refused before anything is sent."""
 
-import json
-
 import pytest
-from weaviate_codegen.cli import main as codegen
 
-from tests.support.tools import load_module
+from tests.support.tools import generated_module
 
 SCHEMA = {
     "classes": [
@@ -17,9 +14,7 @@ SCHEMA = {
 
 @pytest.fixture
 def fleet(tmp_path):
-    tmp_path.joinpath("schema.json").write_text(json.dumps(SCHEMA))
-    codegen(["classes", f"--schema={tmp_path}/schema.json", f"--out={tmp_path}/fleet.py"])
-    return load_module(tmp_path / "fleet.py")
+    return generated_module(tmp_path / "fleet.py", SCHEMA)
 
 
 def in_batch(client, *arguments):
