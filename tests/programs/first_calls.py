@@ -7,14 +7,13 @@ imports nothing of ours at its top, and nothing that the package imports lazily.
 """
 
 import random
+import subprocess
 import sys
 import threading
 import traceback
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
-
-from tests.support.tools import run_python
 
 ROOT = Path(__file__).parents[2]
 THREADS = 12
@@ -127,7 +126,9 @@ def failed_starts(seeds):
             program = (
                 f"import tests.programs.first_calls as calls; exit('\\n'.join(calls.start({seed}, {url!r})) or None)"
             )
-            done = run_python("-c", program, cwd=ROOT, timeout=300)
+            done = subprocess.run(
+                [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, timeout=300
+            )
             if done.returncode:
                 failed[seed] = done.stderr
     return failed
