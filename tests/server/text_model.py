@@ -4,7 +4,7 @@ import json
 import zlib
 from contextlib import contextmanager
 
-from tests.support.web_servers import QuietHandler, WebServer, running
+from tests.support.stand_ins import answer, serving
 
 MODULE = "text2vec-transformers"
 
@@ -14,20 +14,15 @@ def vector_of(text):
     return [byte + 1.0 for byte in zlib.crc32(text.rpartition(" ")[2].encode()).to_bytes(4)]
 
 
-class ModelHandler(QuietHandler):
-    protocol_version = "HTTP/1.1"
-    disable_nagle_algorithm = True  # or each body would wait for the acknowledgment of its headers
-
-    def do_GET(self):
-        self.answer_json(200, {})
-
-    def do_POST(self):
-        text = json.loads(self.read_body())["text"]
-        self.answer_json(200, {"text": text, "vector": vector_of(text), "dims": 4})
+def respond(request):
+    if request.method == "GET":
+        return answer(200, {})
+    text = json.loads(request.content)["text"]
+    return answer(200, {"text": text, "vector": vector_of(text), "dims": 4})
 
 
 @contextmanager
 def serving_model():
     """Run the service, and yield the settings of a server that uses it."""
-    with running(WebServer(ModelHandler)) as service:
-        yield {"ENABLE_MODULES": MODULE, "TRANSFORMERS_INFERENCE_API": service.url}
+    with serving(respond) as url:
+        yield {"ENABLE_MODULES": MODULE, "TRANSFORMERS_INFERENCE_API": url}
