@@ -3,6 +3,12 @@ from contextlib import closing
 import pytest
 
 from tests.support.proxy import Proxy
+from tests.support.stand_ins import Clock
+
+
+@pytest.fixture
+def clock():
+    return Clock()
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ import pytest
 import weaviate
 from tests.support.blocking_facade import blocking_client
 from tests.support.cluster import ALIAS, CLASS, Asked
-from tests.support.stand_ins import URL, AsyncTransport, Clock, answer
+from tests.support.stand_ins import URL, AsyncTransport, answer
 from tests.unit.conditions.calls import FIRST, TIDES, Note, NoteOfTenant
 from tests.unit.conditions.faults import BEFORE, ONE, TWO, NodeWithFaults
 from weaviate.connect.base_connection import BaseConnection
@@ -31,8 +31,7 @@ class NodeWithLostLeader(NodeWithFaults):
 
 
 @pytest.fixture
-def clock(monkeypatch):
-    clock = Clock()
+def clock(clock, monkeypatch):
     for connection in (BaseConnection, *BaseConnection.__subclasses__()):
         defaults = connection.__init__.__kwdefaults__ or {}
         if "clock" in defaults:

@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
-from tests.support.stand_ins import Clock, ScriptedTransport, answer
+from tests.support.stand_ins import ScriptedTransport, answer
 from tests.unit.batch.fault_server import FAULTS, LOST, FaultServer, batch_on
 from weaviate import ConsistencyLevel
 from weaviate.config import Retry
@@ -199,8 +199,7 @@ def test_a_batch_that_is_used_after_its_block_warns_and_works(server):
     assert len(server.batches) == 4
 
 
-def test_a_server_that_does_not_say_how_busy_it_is_is_asked_once(server):
-    clock = Clock()
+def test_a_server_that_does_not_say_how_busy_it_is_is_asked_once(server, clock):
     batch = batch_on(server, clock=clock, batch_size=1)
     for _ in range(5):
         add(batch, batch.recommended_num_objects)

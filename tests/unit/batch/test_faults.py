@@ -27,11 +27,6 @@ from weaviate.exceptions import (
 IDS = [f"00000000-0000-0000-0000-00000000000{digit}" for digit in range(9)]
 
 
-@pytest.fixture
-def clock():
-    return Clock()
-
-
 @pytest.fixture(params=["REST", "messages"])
 def make_batch(clock, request):
     """Makes batches of one request that retry, with waits that take no time. They use each API in turn."""

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 from tests.support.messages import reply_with
-from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import ScriptedTransport, answer, connection_over
 from weaviate import Retry, Shard
 from weaviate.batch import Batch
 from weaviate.connect.protobuf import decode
@@ -117,9 +117,8 @@ def refusal(status, message):
         [refusal(422, "validate: failed to get class: A"), answer(503), answer(503)],
     ],
 )
-def test_deleting_all_waits_for_a_starting_node(starting):
+def test_deleting_all_waits_for_a_starting_node(starting, clock):
     transport = ScriptedTransport([*starting, answer(200, {"results": {"matches": 2, "successful": 2}})])
-    clock = Clock()
 
     deleted = Batch(connection_over(transport, clock=clock, retry=Retry())).delete_objects("A", WHERE, all=True)
 
@@ -232,8 +231,7 @@ NODE_IS_DOWN = nodes(0, status="UNAVAILABLE", shards=None)
         ([NODE_IS_DOWN, READY], [2.0]),
     ],
 )
-def test_waiting_until_every_node_has_indexed(answers, slept):
-    clock = Clock()
+def test_waiting_until_every_node_has_indexed(answers, slept, clock):
     batch, server = batch_with(*answers, clock=clock)
 
     batch.wait_for_vector_indexing([Shard("article", "a&b")])
@@ -250,8 +248,7 @@ def test_waiting_ends_after_too_many_connection_errors(failure, reason):
     assert len(server.requests) == 3
 
 
-def test_users_who_may_not_read_the_nodes_wait_for_the_shards():
-    clock = Clock()
+def test_users_who_may_not_read_the_nodes_wait_for_the_shards(clock):
     forbidden = answer(403, {"error": [{"message": "forbidden"}]})
     busy, ready = (answer(200, [{"name": "t", "status": status}]) for status in ("INDEXING", "READY"))
     batch, server = batch_with(forbidden, busy, forbidden, ready, clock=clock)

@@ -82,8 +82,7 @@ def test_v3_s_members():
     assert (connection.embedded_db, connection.grpc_stub, connection.proxies) == (None, None, {})
 
 
-def test_waiting_for_the_server():
-    clock = Clock()
+def test_waiting_for_the_server(clock):
     transport = ScriptedTransport([answer(503), answer(204), answer(503)])
     connection = connection_over(transport, clock=clock, headers=(("authorization", "Bearer key"),))
 
@@ -155,8 +154,7 @@ def test_of_direct_calls_only_reads_are_repeated(call, attempts):
     assert response.status_code == 503
 
 
-def test_attempts_and_waits_until_the_first_success():
-    clock = Clock()
+def test_attempts_and_waits_until_the_first_success(clock):
     transport = ScriptedTransport([WeaviateConnectionError("reset"), answer(503, retry_after="3"), answer(200, [1])])
 
     response = connection_over(transport, clock=clock, retry=Retry()).send(AGAIN)
@@ -267,9 +265,8 @@ def test_close_closes_the_transport():
 CANARY = "s3cr3t"
 
 
-def test_the_log_tells_method_template_status_time_and_attempt(caplog):
+def test_the_log_tells_method_template_status_time_and_attempt(caplog, clock):
     caplog.set_level(logging.DEBUG, "weaviate")
-    clock = Clock()
 
     def answered_after_12_ms(_):
         clock.now += 0.012
@@ -365,8 +362,7 @@ def test_a_missing_object_is_no_missing_endpoint():
     assert "endpoint" not in str(caught.value)
 
 
-def test_failures_are_logged_at_info_without_flooding(caplog):
-    clock = Clock()
+def test_failures_are_logged_at_info_without_flooding(caplog, clock):
     connection = connection_over(ScriptedTransport([answer(503)]), clock=clock, retry=Retry(attempts=1, base=0.1))
     caplog.set_level(logging.INFO, "weaviate")
 

@@ -92,8 +92,7 @@ def test_errors_that_a_flow_does_not_catch_close_it_and_reach_the_caller(run, er
     assert closed == [True]
 
 
-def test_retries_and_pauses(run):
-    clock = Clock()
+def test_retries_and_pauses(run, clock):
     transport = ScriptedTransport([answer(503), WeaviateConnectionError("reset"), answer(200, {"n": 1})])
 
     def flow():

@@ -456,9 +456,8 @@ POST, BASIC = "client_secret_post", "client_secret_basic"
         (["form"], "no list", ["form"]),
     ],
 )
-def test_a_client_secret_is_sent_as_the_provider_takes_it(accepted, named, tried):
+def test_a_client_secret_is_sent_as_the_provider_takes_it(accepted, named, tried, clock):
     world, ways = provider_that_takes(*accepted, named=named)
-    clock = Clock()
 
     login = world.log_in(APPLICATION, clock)
     clock.now += 1000
@@ -566,9 +565,8 @@ def test_the_first_form(credentials, scopes, form):
         ),
     ],
 )
-def test_the_form_of_a_renewal(credentials, form):
+def test_the_form_of_a_renewal(credentials, form, clock):
     world = world_with_scopes(["d"])
-    clock = Clock()
     login = world.log_in(credentials, clock)
 
     clock.sleep(270)

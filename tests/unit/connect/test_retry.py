@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.support.stand_ins import Clock, answer
+from tests.support.stand_ins import answer
 from weaviate.config import Retry
 from weaviate.connect import Deadline, Request
 from weaviate.connect.retry import RetryBudget, RetryPolicy, parse_retry_after, will_pass
@@ -134,8 +134,7 @@ def test_any_text_in_retry_after_is_a_wait_or_nothing(text):
 
 
 @pytest.mark.parametrize(("left", "wait"), [(10.0, 0.5), (0.51, 0.5), (0.5, None), (0.1, None), (0.0, None)])
-def test_a_wait_never_passes_the_deadline(left, wait):
-    clock = Clock()
+def test_a_wait_never_passes_the_deadline(left, wait, clock):
     deadline = Deadline(1, 1, clock.now + left, clock)
 
     assert policy().wait_after(1, AGAIN, answer(503), deadline) == wait

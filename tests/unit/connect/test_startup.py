@@ -125,18 +125,14 @@ def wait(script, period, clock):
 
 
 @pytest.mark.parametrize("status", [200, 204])
-def test_a_ready_server_is_asked_once(status):
-    clock = Clock()
-
+def test_a_ready_server_is_asked_once(status, clock):
     transport = wait([answer(status)], 5, clock)
 
     assert len(transport.requests) == 1
     assert clock.slept == []
 
 
-def test_a_server_is_asked_each_second_until_it_is_ready():
-    clock = Clock()
-
+def test_a_server_is_asked_each_second_until_it_is_ready(clock):
     transport = wait([WeaviateConnectionError("refused"), answer(503), answer(404), answer(200)], 5, clock)
 
     assert len(transport.requests) == 4
@@ -161,8 +157,7 @@ def test_every_question_is_bounded_in_time():
         (answer(302), "status 302"),
     ],
 )
-def test_a_server_that_is_never_ready_is_named_with_the_last_reason(last, reason):
-    clock = Clock()
+def test_a_server_that_is_never_ready_is_named_with_the_last_reason(last, reason, clock):
     transport = ScriptedTransport([answer(500), answer(500), answer(500), last])
 
     with pytest.raises(WeaviateStartUpError, match=f"^Weaviate at {URL} did not become ready in 3 s: {reason}"):
@@ -245,8 +240,7 @@ class TestAWrongUrlIsReportedWithoutWaiting:
 
 
 @pytest.mark.parametrize("status", [301, 302, 307, 308])
-def test_a_redirect_to_https_is_reported_without_waiting(status):
-    clock = Clock()
+def test_a_redirect_to_https_is_reported_without_waiting(status, clock):
     transport = ScriptedTransport([answer(status, location=f"https://weaviate.test{READY.target}")])
 
     with pytest.raises(WeaviateStartUpError, match="redirects to https://.*: use 'https://weaviate.test' as the URL"):
@@ -255,8 +249,7 @@ def test_a_redirect_to_https_is_reported_without_waiting(status):
     assert clock.slept == []
 
 
-def test_a_login_page_may_go_away():
-    clock = Clock()
+def test_a_login_page_may_go_away(clock):
     transport = ScriptedTransport([answer(302, location="https://sso.test/login?state=secret")])
 
     with pytest.raises(WeaviateStartUpError, match="status 302. The server redirects to https://sso.test/login: check"):

@@ -295,8 +295,7 @@ class TestConnection:
         assert connection.get("/meta").status_code == 200
         assert sent(transport) == ["old", "new", "new"]
 
-    def test_a_provider_that_is_not_reached_counts_as_an_attempt(self):
-        clock = Clock()
+    def test_a_provider_that_is_not_reached_counts_as_an_attempt(self, clock):
         login = ScriptedLogin(WeaviateConnectionError("provider"), "new")
         connection, transport = connection_with(login, answer(200, {}), retry=Retry(attempts=1), clock=clock)
 
