@@ -42,9 +42,6 @@ class Sink:
             with self.lock:
                 self.current -= 1
 
-    def close(self):
-        pass
-
 
 @pytest.fixture
 def switch_threads_often():

@@ -6,7 +6,7 @@ import pytest
 from graphql import build_client_schema, get_introspection_query
 
 from tests.support.messages import reply_with
-from tests.support.stand_ins import answer, connection_over
+from tests.support.stand_ins import ScriptedTransport, answer, connection_over
 from weaviate._query.api_choice import answer_by_messages
 from weaviate.connect.server_apis import ServerApis
 from weaviate.gql.execute import QueryText
@@ -17,19 +17,15 @@ ROW = {"properties": {"nonRefProps": {"fields": {"title": {"textValue": "Tides"}
 NOT_FOUND = answer(404)
 
 
-class Server:
-    """Has search messages and no GraphQL."""
-
-    def __init__(self, classes=(ARTICLE,), aliases=NOT_FOUND):
-        self.responses = {
-            "/v1/schema": answer(200, {"classes": list(classes)}),
-            "/v1/meta": answer(200, {"version": "1.39.0", "modules": {}}),
-            "/v1/aliases": aliases,
-            "/v1/grpc-web/weaviate.v1.Weaviate/Search": reply_with("SearchReply", {"results": [ROW]}),
-        }
-
-    def send(self, request, _deadline):
-        return self.responses[request.target]
+def server_with(classes=(ARTICLE,), aliases=NOT_FOUND):
+    """A server that has search messages and no GraphQL."""
+    responses = {
+        "/v1/schema": answer(200, {"classes": list(classes)}),
+        "/v1/meta": answer(200, {"version": "1.39.0", "modules": {}}),
+        "/v1/aliases": aliases,
+        "/v1/grpc-web/weaviate.v1.Weaviate/Search": reply_with("SearchReply", {"results": [ROW]}),
+    }
+    return ScriptedTransport([lambda request: responses[request.target]])
 
 
 def ask(server, text, variables=None, operation_name=None):
@@ -42,7 +38,7 @@ def ask(server, text, variables=None, operation_name=None):
 def test_tools_get_a_schema_with_the_classes_and_their_aliases():
     aliases = answer(200, {"aliases": [{"alias": "Paper", "class": "Article"}]})
 
-    result = ask(Server(aliases=aliases), get_introspection_query())
+    result = ask(server_with(aliases=aliases), get_introspection_query())
 
     schema = build_client_schema(result["data"])
     assert set(schema.type_map["GetObjectsObj"].fields) == {"Article", "Paper"}
@@ -52,7 +48,7 @@ def test_tools_get_a_schema_with_the_classes_and_their_aliases():
 def test_a_query_for_the_schema_and_for_objects():
     text = "query A($name: String!) {__type(name: $name) {name} Get {Article {title}}} query B {__typename}"
 
-    result = ask(Server(), text, {"name": "Article"}, "A")
+    result = ask(server_with(), text, {"name": "Article"}, "A")
 
     assert result == {"data": {"Get": {"Article": [{"title": "Tides"}]}, "__type": {"name": "Article"}}}
     assert list(result["data"]) == ["Get", "__type"]
@@ -67,7 +63,7 @@ def test_a_query_for_the_schema_and_for_objects():
     ],
 )
 def test_errors_have_the_form_of_graphql(text, classes, message):
-    (error,) = ask(Server(classes), text)["errors"]
+    (error,) = ask(server_with(classes), text)["errors"]
 
     assert message in error["message"]
     assert error["path"] is None

@@ -48,9 +48,6 @@ class Server:
         response = getattr(self, api)
         return response(request) if callable(response) else response
 
-    def close(self):
-        pass
-
 
 def query_of(server, choice="auto", version="1.39.0", has_messages=True):
     connection = connection_over(server, retry=Retry())
