@@ -4,9 +4,7 @@ import http.server
 import inspect
 import re
 import shutil
-import subprocess
 import sys
-import threading
 from functools import cached_property, partial
 from importlib import import_module
 from types import FunctionType
@@ -18,6 +16,8 @@ from sphinx.util.inventory import InventoryFile
 
 import weaviate
 from tests.support.paths import ROOT
+from tests.support.tools import run_python
+from tests.support.web_servers import WebServer, running
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
@@ -42,8 +42,7 @@ def site(tmp_path_factory):
     """The folder of the built site."""
     folder = tmp_path_factory.mktemp("site")
     options = ["--quiet", "--fail-on-warning", "--keep-going", "-d", folder / "doctrees"]
-    command = [sys.executable, "-m", "sphinx", *options, ROOT / "docs", folder / "html"]
-    built = subprocess.run(command, capture_output=True, text=True, check=False)
+    built = run_python("-m", "sphinx", *options, ROOT / "docs", folder / "html")
     assert built.returncode == 0, built.stderr
     return folder / "html"
 
@@ -119,10 +118,8 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 @pytest.fixture(scope="module")
 def url(site):
     """The address of the site."""
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), partial(Handler, directory=site)) as server:
-        threading.Thread(target=server.serve_forever).start()
-        yield f"http://127.0.0.1:{server.server_port}/"
-        server.shutdown()
+    with running(WebServer(partial(Handler, directory=site))) as server:
+        yield f"{server.url}/"
 
 
 @pytest.fixture(scope="module")

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import os
 import re
 import signal
-import socket
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 import httpx
@@ -21,6 +18,8 @@ from gql.transport.httpx import HTTPXTransport
 
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
+from tests.support.v3_programs import run_with_version_3
+from tests.support.web_servers import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -117,20 +116,14 @@ def test_a_gql_client_fetches_the_schema(library: httpx.Client) -> None:
 
 
 def test_a_program_for_weaviate_client_3(url: str) -> None:
-    python = Path(os.environ.get("WEAVIATE_V3_PYTHON") or ROOT / ".venv-v3" / "bin" / "python")
-    if not python.exists():
-        pytest.skip("weaviate-client 3 is not installed: run scripts/install v3, or set WEAVIATE_V3_PYTHON")
-
-    command = [str(python), "-I", str(ROOT / "tests" / "local" / "v3_program.py"), url]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = run_with_version_3(url)
 
     assert (done.returncode, done.stdout.splitlines()[-1:]) == (0, ["done"]), done.stderr
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
 def test_a_gateway_without_a_server_says_so_and_ends_cleanly(number: int) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as unused:
-        upstream = f"http://127.0.0.1:{unused.getsockname()[1]}"
+    upstream = f"http://127.0.0.1:{free_port()}"
 
     with gateway_for(upstream) as (process, url):
         response = httpx.get(f"{url}/v1/meta")

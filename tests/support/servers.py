@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+import tempfile
 import time
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
@@ -13,7 +15,7 @@ from weaviate.embedded.options import DEFAULT_BINARY_PATH
 from weaviate.exceptions import WeaviateStartUpError
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterator, Mapping
 
     import weaviate
 
@@ -30,16 +32,27 @@ WITHOUT_GRAPHQL = f"{NEWEST}_without_graphql"
 CLOUD = f"{NEWEST}_cloud"
 """The name of the back end for tests that has the settings of Weaviate Cloud."""
 
+
+def with_keys(keys: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings of a server that admits only these users, each with its key."""
+    return {
+        "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+        "AUTHENTICATION_APIKEY_ALLOWED_KEYS": ",".join(keys.values()),
+        "AUTHENTICATION_APIKEY_ENABLED": "true",
+        "AUTHENTICATION_APIKEY_USERS": ",".join(keys),
+    }
+
+
+def with_roles(keys: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings of `with_keys` for a server that has roles. The first user may do everything."""
+    return with_keys(keys) | {"AUTHORIZATION_RBAC_ENABLED": "true", "AUTHORIZATION_RBAC_ROOT_USERS": next(iter(keys))}
+
+
 CLOUD_KEY = "root-key"
 CLOUD_SETTINGS = {
     "ALLOWED_VECTOR_INDEX_TYPES": "hfresh",
     "ASYNC_INDEXING": "true",
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": CLOUD_KEY,
-    "AUTHENTICATION_APIKEY_ENABLED": "true",
-    "AUTHENTICATION_APIKEY_USERS": "root",
-    "AUTHORIZATION_RBAC_ENABLED": "true",
-    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+    **with_roles({"root": CLOUD_KEY}),
     "DEFAULT_QUANTIZATION": "rq-8",
     "DEFAULT_VECTOR_INDEX": "hfresh",
     "DISABLE_GRAPHQL": "true",
@@ -102,6 +115,17 @@ def start(version: str, folder: Path, env: Mapping[str, str] | None = None) -> S
             if not attempts_left or "address already in use" not in str(error):
                 raise
     return Server(version, database)
+
+
+@contextmanager
+def temporary(version: str, env: Mapping[str, str] | None = None) -> Iterator[Server]:
+    """Run a server whose data is gone at the end."""
+    with tempfile.TemporaryDirectory() as folder:
+        server = start(version, Path(folder), env)
+        try:
+            yield server
+        finally:
+            server.database.stop()
 
 
 def wait_until_writable(client: weaviate.Client, name: str) -> None:

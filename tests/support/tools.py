@@ -1,17 +1,30 @@
 """Runs the tools that are installed next to this Python, and imports the modules that they write."""
 
 import importlib.util
+import json
+import os
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 
 def installed(tool):
     """Return the path of a tool. Without it, skip the test."""
     path = Path(sys.executable).with_name(tool)
     return path if path.exists() else pytest.skip(f"{tool} is not installed next to this Python")
+
+
+def environment(more=None):
+    """Return the environment without settings of a server, and with the packages of this process."""
+    kept = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith(("QUERY_", "AUTHENTICATION_", "CLUSTER_", "BACKUP_", "PERSISTENCE_"))
+    }
+    return {**kept, "PYTHONPATH": os.pathsep.join(each for each in sys.path if each), **(more or {})}
 
 
 def run_python(*arguments, check=False, **options):
@@ -31,3 +44,11 @@ def load_module(path, name=None):
     module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
     exec(compile(Path(path).read_bytes(), path, "exec"), vars(module))
     return module
+
+
+def generated_module(path, definitions, *options):
+    """Let `weaviate-codegen classes` write the module for these definitions, and import it."""
+    schema = path.with_suffix(".json")
+    schema.write_text(json.dumps(definitions))
+    assert codegen(["classes", f"--schema={schema}", f"--out={path}", *options]) == 0
+    return load_module(path)

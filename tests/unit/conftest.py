@@ -2,8 +2,13 @@ from contextlib import closing
 
 import pytest
 
-import weaviate
 from tests.support.proxy import Proxy
+from tests.support.stand_ins import Clock
+
+
+@pytest.fixture
+def clock():
+    return Clock()
 
 
 @pytest.fixture
@@ -16,9 +21,3 @@ def proxy():
             client.data_object.create({"n": n, "title": "T" * (n + 1), "details": {"isbn": "1"}}, "Book", vector=[1, n])
         proxy.asked()
         yield proxy
-
-
-@pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        yield client

@@ -2,17 +2,15 @@
 
 import ast
 import json
-import os
 import re
 import subprocess
-import sys
 
 import pytest
 from weaviate_codegen.cli import main
 
-import weaviate
 from tests.support.paths import ROOT
-from tests.support.tools import installed, run_python
+from tests.support.tools import environment, installed, run_python
+from tests.support.web_servers import free_port
 
 DATA = ROOT / "tests" / "data" / "introspection"
 LIBRARY = DATA / "library.schema.json"
@@ -69,10 +67,9 @@ def test_the_order_of_classes_properties_and_targets_does_not_matter(generate, o
     assert out.read_bytes() == first
 
 
-def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(generate, out):
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(str(LIBRARY))
-        assert generate(client.schema.get()) == 0
+def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(client, generate, out):
+    client.schema.create(str(LIBRARY))
+    assert generate(client.schema.get()) == 0
 
     modules = out, ROOT / "tests" / "typing" / "typed_library.py"
     ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in modules)
@@ -124,9 +121,7 @@ def test_it_runs_without_the_packages_of_the_codegen_extra(tmp_path):
         "from weaviate_codegen.cli import main\n"
         f"sys.exit(main(['classes', '--schema', {str(LIBRARY)!r}, '--out', {str(tmp_path / 'library.py')!r}]))\n"
     )
-    environ = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-
-    done = run_python("-c", program, env=environ)
+    done = run_python("-c", program, env=environment())
 
     assert done.returncode == 0, done.stderr
 
@@ -234,7 +229,9 @@ def test_a_useless_name_is_refused(option, generate, capsys):
     assert "--name" in capsys.readouterr().err
 
 
-def test_an_unreachable_server_is_one_message(tmp_path, capsys, unused_port):
+def test_an_unreachable_server_is_one_message(tmp_path, capsys):
+    unused_port = free_port()
+
     assert main(["classes", "--url", f"http://127.0.0.1:{unused_port}", "--out", str(tmp_path / "x.py")]) == 1
 
     assert "cannot connect to the server" in capsys.readouterr().err

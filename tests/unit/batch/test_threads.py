@@ -42,9 +42,6 @@ class Sink:
             with self.lock:
                 self.current -= 1
 
-    def close(self):
-        pass
-
 
 @pytest.fixture
 def switch_threads_often():
@@ -89,9 +86,8 @@ def test_four_workers_send_four_requests_at_once():
 
 
 @pytest.mark.parametrize("kind", ["reference", "object with the same uuid"])
-def test_items_wait_for_objects_that_another_thread_sends(kind):
+def test_items_wait_for_objects_that_another_thread_sends(server, kind):
     first, second, may_answer = threading.Event(), threading.Event(), threading.Event()
-    server = FaultServer()
 
     def wait(items):
         if first.is_set():

@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import json
-import ssl
-import subprocess
-import sys
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,7 +10,8 @@ import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.loopback import Loopback, respond
+from tests.support.loopback import Loopback, respond, server_context
+from tests.support.tools import run_python
 from tests.unit.cli.commands import Command, Finished
 
 if TYPE_CHECKING:
@@ -103,9 +101,7 @@ def test_wrong_arguments(command: Command, arguments: list[str], message: str) -
 
 
 def test_the_advice_on_certificates_names_the_options_of_the_command(command: Command, library: Path) -> None:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(Path(__file__).parents[1] / "connect" / "certificates" / "server.pem")
-    with Loopback(respond(), tls=context) as server:
+    with Loopback(respond(), tls=server_context()) as server:
         url = server.url.replace("http:", "https:")
 
         assert "certificate authority with --ca, or" in command("schema", "show", "--url", url).err
@@ -123,9 +119,8 @@ def test_a_server_that_does_not_answer(command: Command) -> None:
 
 @pytest.mark.tools
 def test_the_module_runs(library: Path) -> None:
-    command = [sys.executable, "-m", "weaviate", "schema", "show", "--url", str(library)]
 
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = run_python("-m", "weaviate", "schema", "show", "--url", str(library))
 
     assert (done.returncode, done.stderr) == (0, "")
     assert done.stdout.startswith("Article\n")

@@ -6,7 +6,7 @@ import pytest
 import weaviate_rest.models as models
 from weaviate_rest import Operation
 
-from tests.support.stand_ins import UUID, Clock, ScriptedTransport, answer, connection_over
+from tests.support.stand_ins import UUID, AsyncTransport, Clock, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause, drive, drive_async, intercept, respond
@@ -17,17 +17,6 @@ from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 def operation(method, path, body=None, **parts):
     values = {"operation_id": "some.call", "path_values": {}, "query": {}, "headers": {}, "success": (200,)}
     return Operation(**values | parts, method=method, path=path, body=body, parse=lambda status, value: value)
-
-
-class AsyncTransport:
-    """The same script for an asyncio client."""
-
-    def __init__(self, transport):
-        self.transport = transport
-
-    async def send(self, request, deadline):
-        await asyncio.sleep(0)
-        return self.transport.send(request, deadline)
 
 
 def run_in_task(transport, flow, *, clock=None, **settings):
@@ -103,8 +92,7 @@ def test_errors_that_a_flow_does_not_catch_close_it_and_reach_the_caller(run, er
     assert closed == [True]
 
 
-def test_retries_and_pauses(run):
-    clock = Clock()
+def test_retries_and_pauses(run, clock):
     transport = ScriptedTransport([answer(503), WeaviateConnectionError("reset"), answer(200, {"n": 1})])
 
     def flow():

@@ -8,7 +8,6 @@ import os
 import pickle
 import signal
 import socket
-import subprocess
 import sys
 import textwrap
 import threading
@@ -22,6 +21,7 @@ import pytest
 from tests.support.loopback import Loopback, drip, raw, reset, respond, silence
 from tests.support.stand_ins import sends_signals
 from tests.support.tools import run_python
+from tests.support.web_servers import free_port
 from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -312,8 +312,7 @@ def test_all_members_of_a_gzip_body_are_read(serve):
 
 
 def test_nobody_listens(kind):
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        port = listener.getsockname()[1]
+    port = free_port()
     transport = kind(ServerUrl.parse(f"http://127.0.0.1:{port}"))
 
     with pytest.raises(WeaviateConnectionError, match=rf"^can't connect to http://127.0.0.1:{port}: .*") as caught:
@@ -613,7 +612,6 @@ def test_a_program_with_an_open_connection_ends_quietly_whatever_python_clears_f
         atexit.register(vars(pool).update, math=None, time=None)  # as it happens in a program packed by PyInstaller
     """
     with Loopback(respond()) as server:
-        command = [sys.executable, "-c", textwrap.dedent(program), server.url]
-        done = subprocess.run(command, capture_output=True, text=True, check=True)
+        done = run_python("-c", textwrap.dedent(program), server.url, check=True)
 
     assert "Traceback" not in done.stderr
