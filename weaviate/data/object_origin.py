@@ -45,7 +45,8 @@ def tenant_of(tenant: str | None, default: str | None, *subjects: object, target
         if isinstance(subject, TypedClass):
             chosen = check_tenant(subject, chosen)
     for target in targets:
-        check_tenant(target, chosen)
+        if not isinstance(target, str):
+            check_tenant(target, chosen)
     return chosen
 
 

@@ -99,7 +99,9 @@ def _class_of(typed: Model, class_name: ClassName | None, tenant: str | None) ->
 
 def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
     """Return the server's name of a cross-reference: "hasAuthors" for both "hasAuthors" and `Article.has_authors`."""
-    if isinstance(reference, str) or not hasattr(reference, "on"):
+    if isinstance(reference, str):
+        return reference
+    if not hasattr(reference, "on"):
         return check_type(reference, str, "from_property_name")
     from weaviate.classes.expressions import own_name
 
@@ -127,20 +129,24 @@ def check_targets(reference: object, sources: Iterable[object], targets: Iterabl
 
 def _typed_classes(values: Iterable[object]) -> list[type[Model]]:
     """Return the typed classes among `values`, and those of the typed objects."""
-    kinds = (value if isinstance(value, type) else type(value) for value in values if not isinstance(value, str))
-    return [cast("type[Model]", kind) for kind in kinds if issubclass(kind, TypedClass)]
+    found: list[type[Model]] = []
+    for value in values:  # a batch calls this for each reference, and a comprehension costs more
+        if not isinstance(value, str):
+            kind = value if isinstance(value, type) else type(value)
+            if issubclass(kind, TypedClass):
+                found.append(cast("type[Model]", kind))
+    return found
 
 
 def uuid_and_class(
     uuid: UUID | Model, class_name: ClassName | None, tenant: str | None
 ) -> tuple[str, ClassName | None]:
     """Return the uuid and the class of an object that is given by its uuid, or as an object of a typed class."""
-    typed = typed_object(uuid)
-    if typed is None:
-        return get_valid_uuid(cast("UUID", uuid)), class_name
+    if not isinstance(uuid, TypedClass):
+        return get_valid_uuid(uuid), class_name
     from weaviate.classes.record import uuid_of
 
-    return uuid_of(typed), _class_of(typed, class_name, tenant)
+    return uuid_of(uuid), _class_of(uuid, class_name, tenant)
 
 
 def object_body(
