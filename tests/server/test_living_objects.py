@@ -222,6 +222,17 @@ def test_a_date_without_an_index_is_named_once(real):
     assert sorted(numbers(query.do())) == [1, 2, 3]
 
 
+def test_a_search_within_a_distance_by_name_has_all_living_objects_if_the_date_has_no_index(real):
+    name = (memory := create(real)).__collection__
+    store(real, memory, range(250), range(90))
+    real.rest.schema.objects_properties_delete(name, "until", "filterable")
+
+    with pytest.warns(UserWarning, match="Set indexFilterable"):
+        answer = real.query.get(name, ["n"]).with_near_vector({"vector": [1, 0], "distance": 0.9}).do()
+
+    assert [row["n"] for row in answer["data"]["Get"][name]] == list(range(90, 250))
+
+
 def test_pages_are_full_up_to_the_servers_maximum(server):
     with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "10"}).url) as client:
         memory = create(client)
@@ -255,6 +266,22 @@ def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_the_servers_ans
     assert numbers(reader.data_object.iterate(memory)) == list(range(60))
 
 
+def test_a_key_for_one_tenant_gets_full_pages_of_objects(server):
+    url = server(NEWEST, SETTINGS).url
+    with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
+        memory = create(admin, multiTenancyConfig={"enabled": True, "autoTenantCreation": True})
+        store(admin, memory, range(60), EXPIRED, tenant="anna")
+        name, role = memory.__collection__, memory.__collection__.lower()
+        own_objects = Permissions.data(name, tenant="anna", read=True)
+        admin.roles.create(role, [Permissions.classes(name, read=True), own_objects])
+        key = admin.users.create(role)
+        admin.users.assign_roles(role, role)
+
+    with weaviate.Client(url, weaviate.AuthApiKey(key)) as anna:
+        assert numbers(anna.data_object.get(class_name=memory, tenant="anna", limit=5)) == LIVING[:5]
+        assert numbers(anna.data_object.get(class_name=memory, tenant="anna", limit=5, offset=7)) == LIVING[7:12]
+
+
 class WithoutClasses(httpx2.HTTPTransport):
     def handle_request(self, request):
         is_lookup = request.url.path.startswith("/v1/schema/")
@@ -282,16 +309,16 @@ def test_no_living_object_is_lost_if_the_class_can_not_be_read(server, api):
         few, many = create(owner), create(owner)
         store(owner, few, range(90), {1, 2, 3})
         owner.data_object.create(few(text="no number"))
-        store(owner, many, range(250), {1, 2, 3})
+        store(owner, many, range(250), range(1, 90))
 
     with weaviate.Client(url, transport=WithoutClasses(), additional_config=config) as client:
         highest = select(client, few).with_where(~(few.n > 90)).with_sort(few.n.desc())
         near = select(client, many).with_near_vector([1, 0], distance=0.9)
-        with pytest.warns(UserWarning, match="queries can't leave out all expired objects"):
+        with pytest.warns(UserWarning, match="queries can't leave out all expired objects, .* can lack living ones"):
             in_order, nearest = numbers(highest.do()), numbers(near.do())
 
     assert in_order == [*range(89, 3, -1), 0, None]
-    assert nearest == [0, *range(4, 250)]
+    assert nearest == [0, *range(90, 250)]
 
 
 def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):

@@ -165,8 +165,10 @@ def test_a_key_that_may_read_only_data_reads_vectors(admin, name, vector):
     assert anna.data_object.get_by_id(UUID(int=1), class_name=notes, tenant="anna", with_vector=True) is None
 
 
-def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name):
-    url = server(NEWEST, SETTINGS).url
+@pytest.mark.parametrize("version", ["1.39", NEWEST])
+@pytest.mark.parametrize("reads_class", [True, False])
+def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name, version, reads_class):
+    url = server(version, SETTINGS).url
     admin, notes = weaviate.Client(url, weaviate.AuthApiKey("root-key")), name.title()
     expiry = {"enabled": True, "deleteOn": "end", "defaultTtl": 0, "filterExpiredObjects": True}
     settings = {"multiTenancyConfig": {"enabled": True}, "objectTtlConfig": expiry}
@@ -175,7 +177,8 @@ def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name):
     years = [2001, 2001, 2001, 2200, 2001, 2001, 2001, 2001, 2001, 2200, 2001, 2001, 2001]
     rows = [{"id": str(UUID(int=n + 1)), "end": f"{year}-01-01T00:00:00Z"} for n, year in enumerate(years)]
     admin.batch.import_objects(rows, notes, tenant="anna")
-    admin.roles.create(name, [Permissions.classes(notes, read=True), Permissions.data(notes, tenant="anna", read=True)])
+    definitions = [Permissions.classes(notes, read=True)] if reads_class else []
+    admin.roles.create(name, [*definitions, Permissions.data(notes, tenant="anna", read=True)])
     anna = weaviate.Client(url, weaviate.AuthApiKey(admin.users.create(name)))
     admin.users.assign_roles(name, name)
 

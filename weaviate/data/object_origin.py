@@ -158,7 +158,7 @@ def _list(
             raise
         from weaviate.data.tenant_list import list_by_query
 
-        return (yield from unless_refused(list_by_query(connection, operation.query), error))
+        return (yield from unless_refused(list_by_query(connection, operation.query, class_name), error))
 
 
 def _living_page(

@@ -11,6 +11,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.definitions import expiry_filter, omit, properties_by_name, vectors_by_name
+from weaviate._core.server_faults import EXPIRED_OBJECTS
 from weaviate._server.catalog import visible_class, when_loaded
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager, get_object
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.types import JsonObject
+    from weaviate.types import ClassName, JsonObject
 
 _REQUESTS_AT_ONCE = 4
 
@@ -106,7 +107,7 @@ class TenantPager(Pager):
         """Return up to `limit` consecutive uuids after the uuid `after`. The list is empty only at the end."""
         arguments = {"class": self.class_name, "tenant": self.tenant, "after": after}
         uuids = yield from _find_uuids(self._connection, arguments | {"limit": limit})
-        if uuids or not expiry_filter(self._definition or {}):
+        if uuids or not self._may_hide_objects():
             return uuids
         # Queries drop expired objects after the limit is applied, so an empty page may not be the end. Counts include
         # expired objects, so raise the limit until a uuid appears or the limit reaches the count.
@@ -120,21 +121,30 @@ class TenantPager(Pager):
             uuids = yield from _find_uuids(self._connection, arguments | {"limit": size})
         return uuids[:limit]
 
+    def _may_hide_objects(self) -> bool:
+        if self._definition is None:  # the key may not read it
+            return EXPIRED_OBJECTS.is_in(self._connection.apis.release)
+        return expiry_filter(self._definition) is not None
 
-def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[JsonObject]:
+
+def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any], class_name: ClassName) -> Flow[JsonObject]:
     """Emulate the REST list of objects with a query and single-object reads. `arguments` are its query parameters."""
-    uuids = yield from _find_uuids(connection, arguments)
+    uuids = yield from _find_uuids(connection, arguments, getattr(class_name, "__expiring__", None))
     objects = yield from _get_each(connection, arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
     return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
 
 
-def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[list[str]]:
+def _find_uuids(
+    connection: BaseConnection, arguments: Mapping[str, Any], expiring: JsonObject | None = None
+) -> Flow[list[str]]:
+    """Return the uuids of a page. With the `__expiring__` of a typed class, the page is filled with living objects."""
     from weaviate._query.look_ups import uuids_of  # other lists need no graphql-core
     from weaviate._query.stages import QueryApi
     from weaviate.gql.get import GetQuery
 
     name = arguments["class"]
     query = GetQuery[Any](name, None, None).with_additional("id").with_tenant(arguments["tenant"])
+    query._expiring = {name: expiring} if expiring else None  # pyright: ignore[reportPrivateUsage]
     query.with_after(arguments.get("after") or None)
     if arguments.get("limit"):
         query.with_limit(arguments["limit"])

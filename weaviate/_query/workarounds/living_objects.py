@@ -68,11 +68,12 @@ class LivingObjects(Workaround):
             return (yield from rows_of(request))
         server.has_guessed = True  # that the index exists, and that the server accepts a higher limit
         if advice := expiry.obstacle:
-            server.say_once("expiry", f"queries can't leave out all expired objects. {advice}.", is_warning=True)
+            text = f"queries can't leave out all expired objects, and their pages can lack living ones. {advice}."
+            server.say_once("expiry", text, is_warning=True)
             if request.kind == "Aggregate":
                 return (yield from rows_of(request))
             # The server drops expired objects from the page. Later workarounds must expect that, as in a query by name.
-            return (yield from self._without_filter(replace(request.selecting(expiry.dates), declared=None)))
+            return (yield from self._without_filter(replace(request, declared=None), expiry))
         if request.where is None and request.kind == "Get":
             return (yield from self._get_all(request, expiry))
         if request.where is None and not request.searches:
@@ -127,13 +128,19 @@ class LivingObjects(Workaround):
         self.server.say_once("expired references", text, is_warning=True)
         return (yield from rows_of(request))
 
-    def _without_filter(self, request: ClassRequest) -> WorkaroundFlow:
-        """Check a search within a distance by a count. Hidden objects make a full step of it look like the last one."""
+    def _without_filter(self, request: ClassRequest, expiry: Expiry | None = None) -> WorkaroundFlow:
+        """Check a search within a distance by a count. Hidden objects make a full step of it look like the last one.
+
+        Without `expiry`, the class may hide nothing. So only a result that nearly fills a step is checked.
+        """
+        search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
+        is_open = asks_for_all(request.arguments)
+        if is_open and (not search or request.calls_models):  # a second search would call a model again
+            return (yield from rows_of(request))
+        request = request.selecting(expiry.dates) if expiry else request
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
-        may_be_short = not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS)
-        search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
-        if not (asks_for_all(request.arguments) and may_be_short and search) or request.calls_models:
+        if not (is_open and (expiry or not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS))):
             return rows
         within = yield from self.server.count(request.where, **search, objectLimit=MOST_RESULTS)
         if within <= found:
