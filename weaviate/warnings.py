@@ -96,6 +96,9 @@ class Warnings:
         "To leave them out, pass the typed class from `weaviate-codegen classes` in place of its name. If you do, "
         "generate the module again.",
     )
+    expired_places = _Warning(
+        UserWarning, "{}: Not of a geo filter also counts expired objects inside the area. Add a filter on {}."
+    )
     expiry_unknown = _Warning(UserWarning, "{}: reads of objects can't leave out the expired ones. {}.")
     page_of_expired_objects = _Warning(
         UserWarning,

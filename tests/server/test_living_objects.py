@@ -9,6 +9,7 @@ import pytest
 
 import weaviate
 from tests.server.roles_guide import SETTINGS
+from tests.support.definitions import prop
 from tests.support.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
 from tests.support.servers import NEWEST
 from weaviate.rbac import Permissions
@@ -207,6 +208,24 @@ def test_objects_expire_by_their_timestamps(real, monkeypatch, start, living):
     assert sorted(numbers(select(real, memory).with_where(memory.n < 9).do())) == living
     assert numbers(real.data_object.iterate(memory)) == living
     assert count(real.query.aggregate(memory)) == len(living)
+
+
+def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real):
+    memory = create(real, "_creationTimeUnix", 1, properties=[prop("place", "geoCoordinates")])
+    name, place = memory.__collection__, {"latitude": 1, "longitude": 1}
+    real.data_object.create({"place": place}, name)
+    area = {"geoCoordinates": place, "distance": {"max": 100}}
+    inside = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": area}
+    outside = {"operator": "Not", "operands": [inside]}
+    by_name = real.query.aggregate(name).with_where(outside).with_meta_count()
+    time.sleep(1.1)
+
+    assert count(real.query.aggregate(memory).with_where(outside)) == 0
+    if real.get_meta()["version"].startswith("1.39"):
+        with pytest.warns(UserWarning, match="counts expired objects inside the area. Add a filter on _creationTime"):
+            by_name.do()
+    else:
+        assert by_name.do()["data"]["Aggregate"][name] == [{"meta": {"count": 0}}]
 
 
 def test_a_date_without_an_index_is_named_once(real):

@@ -5,11 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_filter
+from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.geo_gaps import GeoGaps, is_inside, place_of
+from weaviate._server.catalog import Catalog
 from weaviate.exceptions import QueryValueError
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest
@@ -63,7 +67,9 @@ class GeoFilter(Workaround):
                     continue  # local mode answers the filter itself
                 raise _too_many_uuids(area, limit)
             missed = None if len(rows) == limit else (yield from self._missed(request, area, uuids_of(rows)))
-            if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows))):
+            if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows), is_negated)):
+                if is_negated and request.kind == "Aggregate":
+                    self._warn_of_expired_objects(request)
                 uuids = yield from self._still_inside(area, uuids_of(rows))
                 replacements.append((area, by_uuids([*uuids, *(missed or ())])))
             elif missed:
@@ -93,16 +99,23 @@ class GeoFilter(Workaround):
         elsewhere = uuids_of(row for row in rows if not is_inside(row, area, share=1.001, margin=5))
         return sorted({*uuids_of(rows)} - {*elsewhere})
 
-    def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
+    def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int, is_negated: bool) -> StageFlow[bool]:
         """Return True if the server would evaluate a geo condition wrongly, so uuids must replace the condition.
 
         `found` is the number of objects that a search of the area has returned.
         """
         if self.server.has(server_faults.GEO_FILTER):
             return True
-        if request.kind != "Aggregate":
+        if request.kind != "Aggregate" or is_negated:  # deleted places don't change what is outside the area
             return False
         return (yield from self.server.count(area)) != found
+
+    def _warn_of_expired_objects(self, request: ClassRequest) -> None:
+        """Warn if the search of an area hides expired objects that the aggregate does not leave out."""
+        definition = request.declared or Catalog.of(self.server.connection).known_class(request.class_name)
+        start = expiry_filter(definition or {})
+        if start in TIMESTAMPS and all(property_of(each) != start for each, _ in signed_conditions(request.where)):
+            Warnings.expired_places(request.class_name, start)
 
     def _raise_if_matches_inside(
         self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool
