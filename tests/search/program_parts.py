@@ -112,9 +112,8 @@ def restart():
 
 def expire_up_to(client, name, border):
     """Set the duration so that the objects from before the time `border` have expired, but none written 4 s later."""
-    seconds = int(time.time() - border)
-    if seconds != client.schema.get(name)["objectTtlConfig"]["defaultTtl"]:
-        client.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": seconds}})
+    # Even if another client has just set this duration. This client would go on with the one in its cache.
+    client.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": int(time.time() - border)}})
 
 
 @functools.lru_cache(64)
