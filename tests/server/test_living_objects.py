@@ -335,9 +335,12 @@ def test_no_living_object_is_lost_if_the_class_can_not_be_read(server, api):
         near = select(client, many).with_near_vector([1, 0], distance=0.9)
         with pytest.warns(UserWarning, match="queries can't leave out all expired objects, .* can lack living ones"):
             in_order, nearest = numbers(highest.do()), numbers(near.do())
+        groups = select(client, few).with_near_object(uuid_of(2)).with_group_by([few.topic], 1, 10)
+        (best,) = groups.with_additional(few.additional.group(few.n)).do()
 
     assert in_order == [*range(89, 3, -1), 0, None]
     assert nearest == [0, *range(90, 250)]
+    assert {0, 4, 5} <= set(numbers(best.additional.group.hits))
 
 
 def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):

@@ -137,7 +137,9 @@ class LivingObjects(Workaround):
         is_open = asks_for_all(request.arguments)
         if is_open and (not search or request.calls_models):  # a second search would call a model again
             return (yield from rows_of(request))
-        request = request.selecting(expiry.dates) if expiry else request
+        # With the date, the server would drop a whole group whose best hit has expired.
+        if expiry and request.arguments.keys().isdisjoint({"group", "groupBy"}):
+            request = request.selecting(expiry.dates)
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
         if not (is_open and (expiry or not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS))):
