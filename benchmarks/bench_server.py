@@ -30,9 +30,10 @@ from statistics import median
 from typing import TYPE_CHECKING, Self
 
 import weaviate
-from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table, serving
+from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
 from benchmarks.server_client import DIMENSIONS, NOTES
 from tests.support import servers
+from tests.support.relay import Relay
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 
@@ -155,8 +156,8 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
             fill_products(client)
         ports = [database.url.rpartition(":")[2], str(grpc_port)]
         if table.round_trip:
-            relay = [sys.executable, "-m", "benchmarks.relay", str(table.round_trip), *ports]
-            ports = running.enter_context(serving(relay)).split()
+            relays = [Relay(int(port), round_trip=table.round_trip / 1000, keeps_idle=True) for port in ports]
+            ports = [str(running.enter_context(relay).port) for relay in relays]
         yield client, ports
 
 
