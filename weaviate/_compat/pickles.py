@@ -105,7 +105,7 @@ def _computed(kind: Any, stored: State) -> State:
             return stored | {"_origin": import_module("weaviate.classes.record").Origin()}
         case "_FieldReader":
             target = stored["_field"]
-            return {"key": target.key, "attribute": target.name, "is_choice": target.is_choice} | stored
+            return {"key": target.key, "attribute": target.name} | stored
         case _:
             return stored
 

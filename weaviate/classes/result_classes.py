@@ -12,8 +12,9 @@ import datetime
 import inspect
 import uuid
 from dataclasses import dataclass
+from decimal import Decimal
 from functools import cached_property, lru_cache
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import with_lists
@@ -23,8 +24,9 @@ from weaviate.classes.property import GeoCoordinates, PhoneNumber
 from weaviate.classes.property_paths import Selectable, field
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
+from weaviate.classes.result_calls import Row
 from weaviate.classes.result_fields import Field, fields_of, has_own_code, is_result_class
-from weaviate.classes.result_objects import Plans, Row, create
+from weaviate.classes.result_objects import ObjectFactory
 from weaviate.classes.result_values import MismatchError, converted, options_of
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
@@ -38,6 +40,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
+_Factories: TypeAlias = "dict[ResultReader, ObjectFactory]"
 
 _SIMPLE_TYPES = (str, int, float, bool, bytes, datetime.datetime, uuid.UUID)
 
@@ -98,19 +101,21 @@ class ResultReader:
 
     def read_all(self, records: Iterable[Record]) -> list[Any]:
         """Convert the typed objects of one response. Raises `ResultValueError` if one of them does not fit."""
-        plans: Plans = {}  # not kept, so that no query or thread changes the results of another
-        return [self.read(record, record, plans) for record in records]
+        factories: _Factories = {}  # not kept, so that no query or thread changes the results of another
+        return [self.read(record, record, factories) for record in records]
 
-    def read(self, record: Record, owner: Record, plans: Plans) -> Any:
+    def read(self, record: Record, owner: Record, factories: _Factories) -> Any:
         """Convert a typed object to an instance of the result class.
 
         For a nested object, `owner` is the object that contains it, which error messages name.
         """
         owner = record if isinstance(record, Model) else owner
         try:
-            row = self._row(record, owner, plans)
             if self.fields[0].class_has_code:
-                return create(self.result_class, row, lambda: self._row(record, owner, plans), plans)
+                if self not in factories:
+                    factories[self] = ObjectFactory(self.result_class)
+                return factories[self].create(lambda: self._row(record, owner, factories))
+            row = self._row(record, owner, factories)
             for error in row.errors.values():
                 raise error
             return self.result_class(**(row.stored | row.converted))
@@ -120,10 +125,10 @@ class ResultReader:
             name = f"{type(owner).__name__} {additional_of(owner).get('id')}"
             raise ResultValueError(f"{name} does not fit {self.result_class.__name__}: {error}") from error
 
-    def _row(self, record: Record, owner: Record, plans: Plans) -> Row:
+    def _row(self, record: Record, owner: Record, factories: _Factories) -> Row:
         row = Row(self.fields)
         for reader in self.fields:
-            reader.fill(row, record, owner, plans)
+            reader.fill(row, record, owner, factories)
         return row
 
 
@@ -143,7 +148,7 @@ class _FieldReader:
         self._may_be_empty = choice is None and self._is_required and self._container is not None
         self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
         self._checks_type = not hasattr(parents[-1], "__pydantic_validator__")
-        self.key, self.attribute, self.is_choice = target.key, target.name, target.is_choice
+        self.key, self.attribute = target.key, target.name
         self._problem: str | None = None
         self.class_has_code = has_code
         self._offers_typed_objects = has_code and self._has_inner_classes and target.has_plain_items
@@ -174,6 +179,11 @@ class _FieldReader:
     def _has_inner_classes(self) -> bool:
         return isinstance(self._source, (ObjectExpression, ReferenceExpression)) and bool(self._inner_classes)
 
+    @property
+    def may_be_ambiguous(self) -> bool:
+        """True if the annotation names `Decimal` or `date`."""
+        return Decimal in self._types or datetime.date in self._types
+
     def selection(self) -> list[SelectionNode]:
         """Return the GraphQL fields that a query must select to fill this field."""
         source: Any = self._source
@@ -186,12 +196,12 @@ class _FieldReader:
         node = field(source._name, *self._readers[source._kind].selection)
         return [*whole, node if source._step is None else source._step.wrap(node)]
 
-    def fill(self, row: Row, record: Record, owner: Record, plans: Plans) -> None:
+    def fill(self, row: Row, record: Record, owner: Record, factories: _Factories) -> None:
         """Add the value of the field to `row`, unless its default applies."""
         found = self._stored(self._source, record)
         if self._offers_typed_objects and self._leads_nowhere(found):
             found = None
-        value = self._shaped(found, owner, plans, {} if self._offers_typed_objects else self._readers)
+        value = self._shaped(found, owner, factories, {} if self._offers_typed_objects else self._readers)
         if value is None and self._may_be_empty:  # servers don't distinguish empty and missing lists
             value = self._container()
         if value is None and self._is_required:
@@ -207,13 +217,13 @@ class _FieldReader:
             return
         try:
             result = self.converted(
-                self._nested(found, owner, plans) if self._offers_typed_objects and found else value
+                self._nested(found, owner, factories) if self._offers_typed_objects and found else value
             )
         except (TypeError, ValueError) as error:
             row.errors[self.key] = error
         else:
             if result is not value:
-                row.converted[self.key] = result
+                row.add_converted(self.key, result)
 
     def converted(self, value: Any) -> Any:
         """Return a value with the type of the field's annotation. Raises `TypeError` if that is impossible."""
@@ -232,10 +242,10 @@ class _FieldReader:
             return False
         return all(item.__class__ not in self._readers for item in found)
 
-    def _nested(self, found: Any, owner: Record, plans: Plans) -> Any:
+    def _nested(self, found: Any, owner: Record, factories: _Factories) -> Any:
         if self._problem is not None:
             raise TypeError(self._problem)
-        return self._shaped(found, owner, plans, self._readers)
+        return self._shaped(found, owner, factories, self._readers)
 
     def _stored(self, source: Selectable[Any], record: Any) -> Any:
         if (step := source._step) is not None:
@@ -249,16 +259,18 @@ class _FieldReader:
             return value if self._container is None else with_lists(value)
         return None if record._data.get(source._name) is None else record._resolve(source._property)
 
-    def _shaped(self, value: Any, owner: Record, plans: Plans, readers: Mapping[Any, ResultReader]) -> Any:
+    def _shaped(self, value: Any, owner: Record, factories: _Factories, readers: Mapping[Any, ResultReader]) -> Any:
         """Return one value or a container, as the field has it. `readers` replace typed objects by result classes."""
         if value is None:
             return None
         if not is_list(value):
             if self._needs_list:
                 raise TypeError(f"{self._name} is a list, but the value is {value!r:.80}: change its annotation")
-            return readers[value.__class__].read(value, owner, plans) if readers else self._item(value)
+            return readers[value.__class__].read(value, owner, factories) if readers else self._item(value)
         if readers:  # a reference may also lead to classes that the field does not ask for
-            items = [readers[item.__class__].read(item, owner, plans) for item in value if item.__class__ in readers]
+            items = [
+                readers[item.__class__].read(item, owner, factories) for item in value if item.__class__ in readers
+            ]
         else:
             items = [self._item(item) for item in value]
         if self._container is not None:

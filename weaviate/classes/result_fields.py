@@ -5,9 +5,8 @@ from __future__ import annotations
 import dataclasses
 import inspect
 from collections.abc import Collection, Iterable, Mapping, MutableSequence, Sequence
-from enum import EnumType
 from types import FunctionType, MemberDescriptorType, NoneType
-from typing import Annotated, Any, Literal, NamedTuple, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, NamedTuple, get_args, get_origin, get_type_hints
 
 from weaviate.classes.result_values import options_of
 from weaviate.exceptions import QueryTypeError
@@ -59,11 +58,6 @@ class Field(NamedTuple):
         return [option for item in inner for option in options_of(item) if option is not NoneType]
 
     @property
-    def is_choice(self) -> bool:
-        """True if the annotation names an enum or a `Literal`."""
-        return any(isinstance(kind, EnumType) or get_origin(kind) is Literal for kind in self.types)
-
-    @property
     def has_plain_items(self) -> bool:
         """True if the result classes of the field are TypedDicts or NamedTuples, or in an abstract collection.
 
@@ -95,6 +89,7 @@ def fields_of(kind: Any) -> list[Field]:
         raise QueryTypeError(
             f"the annotations of {kind.__name__} can't be read, {error}: define or import it at the top of the module"
         ) from None
+    hints = {name: Any if _names_descriptor(kind, name, hint) else hint for name, hint in hints.items()}
     if dataclasses.is_dataclass(kind):
         return [
             Field(item.name, item.name, hints[item.name], item.default is not item.default_factory)  # or both MISSING
@@ -106,6 +101,15 @@ def fields_of(kind: Any) -> list[Field]:
     if hasattr(kind, "__required_keys__"):
         return [_key_field(name, hint, is_required=name in kind.__required_keys__) for name, hint in hints.items()]
     return [Field(name, name, hints.get(name, Any), name in kind._field_defaults) for name in kind._fields]
+
+
+def _names_descriptor(kind: Any, name: str, hint: Any) -> bool:
+    """Return True if an annotation describes a field's descriptor and not its value, as `Mapped[str]` does."""
+    member = inspect.getattr_static(kind, name, None)
+    # `Mapped` has `__set__` only for type checkers. At run time, it is a base of the descriptor.
+    bases = type(member).__mro__ if inspect.isdatadescriptor(member) else ()
+    origins = [get_origin(option) or option for option in options_of(hint)]
+    return any(origin in bases or hasattr(origin, "__set__") for origin in origins)
 
 
 def has_own_code(kind: Any) -> bool:

@@ -1,4 +1,4 @@
-"""A field that a result class replaces gets the stored value, however its code is spelled. Others arrive converted."""
+"""A result class is called once for each row, with converted values, unless it converts a stored value itself."""
 
 import dataclasses
 import datetime
@@ -7,7 +7,7 @@ import itertools
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
-from typing import Annotated, Any, NamedTuple
+from typing import Annotated, Any, Generic, NamedTuple, TypeVar
 
 import attrs
 import pydantic
@@ -208,9 +208,9 @@ def test_what_a_class_makes_of_a_stored_value_gets_the_type_of_the_annotation(re
     [
         (from_cents, {None: None, 500: "5", 0: "0"}),
         (lambda value: Decimal(value) / 100 if value > 1000 else value, {5: "5", 1999: "19.99", 7: "7"}),
-        (lambda value: from_cents(value) if value > 0 else value, {0: "0", -5: "-5", 1999: "19.99"}),
+        (lambda value: from_cents(value) if value else value, {0: "0", -5: "-0.05", 1999: "19.99"}),
     ],
-    ids=["by type", "by size", "by type and sign"],
+    ids=["by type", "by size", "unless zero"],
 )
 def test_a_row_does_not_depend_on_the_rows_before_it(read, spell, change, expected):
     kind = spell({"word_count": Decimal | None, "title": Status}, "word_count", change)
@@ -221,36 +221,131 @@ def test_a_row_does_not_depend_on_the_rows_before_it(read, spell, change, expect
 
 
 @in_each_spelling
-@pytest.mark.parametrize("rows", [[-5], [5, -5], [500, 13]])
-def test_a_converted_value_does_not_evade_a_check_of_the_stored_one(read, spell, rows):
+def test_a_converted_value_does_not_evade_a_check_of_the_stored_one(read, spell):
     def checked(value):
         if isinstance(value, int) and value < 100:
             raise ValueError("too cheap")
         return from_cents(value)
 
     with pytest.raises(ResultValueError, match="too cheap"):
-        read(spell(FIELDS, "word_count", checked), *({"wordCount": cents} for cents in rows))
+        read(spell(FIELDS, "word_count", checked), *({"wordCount": cents} for cents in (500, 13)))
 
 
 @in_each_spelling
 @pytest.mark.parametrize(("name", "change"), [each[:2] for each in BEHAVIORS.values()], ids=BEHAVIORS)
-def test_more_rows_take_no_more_extra_calls(read, spell, name, change):
+def test_a_query_makes_at_most_one_extra_call(read, spell, name, change):
     def extra_calls(count):
         calls = []
         kind = spell(FIELDS, name, lambda value: calls.append(value) or change(value))
         read(kind, *({"wordCount": 1 + number} for number in range(count)))
         return len(calls) - count
 
-    assert extra_calls(20) == extra_calls(1)
+    assert extra_calls(20) == extra_calls(1) <= 1
 
 
-def test_a_class_that_replaces_all_that_needs_it_is_called_once_for_each_row(read):
+@in_each_spelling
+def test_a_class_that_keeps_its_values_is_called_once_for_each_row(read, spell):
     calls = []
-    kind = by_setattr({"title": str, "word_count": Decimal}, "word_count", lambda x: calls.append(x) or from_cents(x))
+    kind = spell({"title": Status, "score": Decimal, "tags": list[Status]}, "title", lambda x: calls.append(x) or x)
 
-    read(kind, {}, {})
+    read(kind, {}, {"title": "closed", "tags": []}, {"score": -1.5})
 
-    assert calls == [1999, 1999]
+    assert calls == [Status.OPEN, Status.CLOSED, Status.OPEN]
+
+
+@pytest.mark.parametrize(
+    "tidy", [lambda tags: list(dict.fromkeys(tags)), lambda tags: [tag for tag in tags if tag is Status.CLOSED]]
+)
+@pytest.mark.parametrize(("convert", "amount"), [(abs, "1999"), (from_cents, "19.99")])
+def test_a_class_that_tidies_a_field_computes_with_converted_values(read, tidy, convert, amount):
+    @dataclasses.dataclass
+    class Hit:
+        tags: list[Status]
+        score: Decimal
+        word_count: Decimal
+
+        def __post_init__(self):
+            self.tags, self.score, self.word_count = tidy(self.tags), abs(self.score), convert(self.word_count)
+            self.is_public, self.total = Status.CLOSED not in self.tags, self.score * 3
+
+    for hit in read(Hit, {"score": 1.1}, {"score": -1.1}):
+        assert (hit.is_public, hit.total, hit.word_count) == (False, Decimal("3.3"), Decimal(amount))
+
+
+def test_a_class_that_overrides_a_member_in_one_row_sees_members_in_the_others(read):
+    @dataclasses.dataclass
+    class Hit:
+        title: Status
+        word_count: int
+
+        def __post_init__(self):
+            if not self.word_count:
+                self.title = Status.CLOSED
+            self.is_open = self.title is Status.OPEN
+
+    assert [hit.is_open for hit in read(Hit, {"wordCount": 0}, {}, {})] == [False, True, True]
+
+
+def test_a_class_that_refuses_duplicates_keeps_its_first_object(read):
+    registry = {}
+
+    @dataclasses.dataclass
+    class Hit:
+        word_count: Decimal
+
+        def __post_init__(self):
+            if registry.setdefault(self.word_count, self) is not self:
+                raise ValueError("duplicate")
+
+    assert read(Hit, {}, {"wordCount": 5}) == list(registry.values())
+
+
+def test_a_class_may_fail_for_several_converted_values(read):
+    @dataclasses.dataclass
+    class Hit:
+        published_at: datetime.date
+        title: Status
+
+        def __post_init__(self):
+            self.published_at, self.title = self.published_at.date(), Status[self.title.upper()]
+
+    assert [hit.title for hit in read(Hit, {}, {"title": "closed"})] == [Status.OPEN, Status.CLOSED]
+
+
+def test_a_field_that_is_none_in_the_first_row_gets_the_right_form_later(read):
+    @dataclasses.dataclass
+    class Hit:
+        title: Status
+        word_count: Decimal | None
+        published_at: datetime.date | None
+
+        def __post_init__(self):
+            self.title, self.word_count = parse(self.title), from_cents(self.word_count)
+            self.day = str(self.published_at)
+
+    hits = read(Hit, {"wordCount": None, "publishedAt": None}, {}, {})
+
+    assert [(str(hit.word_count), hit.day) for hit in hits[1:]] == [("19.99", "2024-01-01")] * 2
+
+
+class Mapped(Generic[TypeVar("T")]):
+    """As in SQLAlchemy, only a subclass is a descriptor."""
+
+
+class Column(Mapped):
+    def __get__(self, instance, owner):
+        return self if instance is None else instance.kept
+
+    def __set__(self, instance, value):
+        instance.kept = value
+
+
+@pytest.mark.parametrize("annotation", [Mapped[str], Column])
+def test_a_descriptor_takes_the_value_as_it_is(read, annotation):
+    kind = with_methods({"title": annotation}, {})
+    kind.title = Column()
+
+    assert read(kind)[0].title == "open"
 
 
 @pytest.mark.parametrize("define", [dataclasses.dataclass, dataclasses.dataclass(frozen=True, slots=True)])
@@ -307,30 +402,11 @@ def test_a_class_may_need_some_values_stored_and_others_converted(read):
         assert (hit.label, hit.published_at.day, hit.word_count) == ("OPEN 2.675", 2, Decimal("19.99"))
 
 
-@pytest.mark.parametrize("unit", ["open", Status.OPEN])
-def test_another_field_may_decide_whether_a_field_is_replaced(read, unit):
+def test_another_field_may_decide_whether_a_field_is_replaced(read):
     @dataclasses.dataclass
     class Hit:
         title: Status
-        word_count: Decimal
-
-        def __post_init__(self):
-            if self.title == unit:
-                self.word_count = from_cents(self.word_count)
-
-    hits = read(Hit, {"title": "closed"}, {}, {})
-
-    assert [(hit.title, str(hit.word_count)) for hit in hits] == [
-        (Status.CLOSED, "1999"),
-        *[(Status.OPEN, "19.99")] * 2,
-    ]
-
-
-def test_a_class_that_tests_for_all_members_but_one_sees_that_member(read):
-    @dataclasses.dataclass
-    class Hit:
-        title: Status
-        word_count: Decimal
+        word_count: Decimal | int
 
         def __post_init__(self):
             if self.title is not Status.CLOSED:

@@ -293,7 +293,7 @@ def test_a_field_that_post_init_assigns_gets_the_stored_value(articles, define):
                 object.__setattr__(self, "published_at", self.published_at.astimezone(datetime.UTC).date())
 
     assert articles.into(Hit).do()[0].published_at == datetime.date(2024, 1, 2)
-    assert calls == ["open", Status.OPEN]  # the first call shows which fields the class replaces
+    assert calls == [Status.OPEN, Status.OPEN]  # the second call has the stored time
 
 
 def test_post_init_may_adjust_a_converted_value(articles):
