@@ -198,7 +198,7 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--out", metavar="FILE.py", type=Path, help="the module to write")
     parser.add_argument(
-        "--client", action="store_true", help="also write FILE.pyi with TypedClient, which checks v3's names and dicts"
+        "--client", action="store_true", help="also write FILE.pyi, whose TypedClient checks v3's names and dicts"
     )
     parser.add_argument(
         "--api", metavar="PACKAGE", help="as --client, with the types of queries from a package that `all` wrote"
@@ -206,7 +206,8 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--strict",
         action="store_true",
-        help="results know their selection, == on words is flagged, unknown fields raise; the module remembers it",
+        help="for new projects: TypedClient reports a forgotten tenant, results know their selection, == on words is "
+        "flagged, unknown fields raise; the module remembers it",
     )
     parser.add_argument("--diagram", metavar="FILE", type=Path, help="the Mermaid diagram of the schema to write")
     parser.add_argument(

@@ -23,6 +23,10 @@ from typing import Any, Generic, Literal, Never, Protocol, Self, TypeAlias, over
 from typing_extensions import TypeVar
 
 from weaviate.classes import additional, expressions, record, relations, scalars
+from weaviate.classes._typing.generated.clients import AsyncTenantClient as AsyncTenantClient
+from weaviate.classes._typing.generated.clients import AsyncTypedClient as AsyncTypedClient
+from weaviate.classes._typing.generated.clients import TenantClient as TenantClient
+from weaviate.classes._typing.generated.clients import TypedClient as TypedClient
 from weaviate.classes.expressions import Condition, R, UseHasWordsOrFieldTokenization
 from weaviate.classes.property import GeoCoordinates, Missing, PhoneNumber, TypedProperty
 from weaviate.types import SequenceNotStr

@@ -1,4 +1,4 @@
-"""Runtime support for modules of `weaviate-codegen classes --client`. Their types are in their stub files."""
+"""The runtime values of `TypedClient`, `ArticleWhere` and the other names of `--strict` and `--client` modules."""
 
 from __future__ import annotations
 
@@ -76,10 +76,10 @@ def _class_names(module: Mapping[str, Any]) -> dict[str, None]:
 
 
 def client_name(module: Mapping[str, Any], name: str, api: str | None = None) -> Any:
-    """Return the runtime value of a name that only a generated module's stub declares, such as `TypedClient`.
+    """Return the runtime value of a name that a generated module only declares, such as `TypedClient`.
 
     `module` is the globals of the generated module, and `api` is its package from `--api`. Raises `AttributeError` if
-    `name` is not one of the stub's names.
+    `name` is not such a name.
     """
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         client = getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")

@@ -7,10 +7,10 @@ import re
 import textwrap
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.classes.class_settings import settings_text
+from weaviate_codegen.classes.class_settings import settings_text, stored_name
 from weaviate_codegen.classes.query_types import WIDTH, nested_types, property_type, selection_methods, with_requirement
 from weaviate_codegen.classes.required import required_comment
-from weaviate_codegen.classes.schema import forward_name
+from weaviate_codegen.classes.schema import forward_name, is_plain, unused_name
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header
 
@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from weaviate_codegen.classes.schema import Class, Nested, Property
+
+CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
 _INTRODUCTION = '''\
 # pyright: standard, reportIncompatibleMethodOverride=false
@@ -40,20 +42,33 @@ def __getattr__(name: str) -> typing.Any:
 
 __all__ += list(wv.client_names(globals()))  # pyright: ignore[reportUnsupportedDunderAll]
 '''
+_STRICT_NAMES = '''\
+if typing.TYPE_CHECKING:
+{declarations}
+else:
+
+    def __getattr__(name: str) -> typing.Any:
+        """Return a client, or a type with which pydantic validates a property's name, a sort or a filter."""
+        return wv.client_name(globals(), name)
+'''
 
 
-def module(classes: Sequence[Class], *, with_client: bool = False, api: str | None = None) -> str:
+def module(classes: Sequence[Class], *, with_client: bool = False, api: str | None = None, strict: bool = False) -> str:
     """Return the source code of a module with these classes and `verify`.
 
-    With `with_client`, the module also provides `TypedClient`. `api` is the generated package that this client uses.
+    With `strict` or `with_client`, the module also provides `TypedClient`. With `with_client`, a stub declares it, and
+    `api` is the generated package that it uses.
     """
-    parts = [header("classes") + required_comment(classes) + _INTRODUCTION + "\n" + _exports(classes)]
+    declared = _strict_names(classes) if strict and not with_client else {}
+    parts = [header("classes") + required_comment(classes) + _INTRODUCTION + "\n" + _exports(classes, declared)]
     for item in classes:
         parts += class_sources(item)
     models = "".join(f"    {item.identifier},\n" for item in classes)
     parts.append(f"verify = wv.Verifier(\n{models})\n")
     if with_client:
         parts.append(_CLIENT_NAMES.format(api="" if api is None else f', api="{api}"'))
+    if declared:
+        parts.append(_STRICT_NAMES.format(declarations="\n".join(declared.values())))
     return "\n\n".join(parts)
 
 
@@ -78,8 +93,27 @@ def literal(names: Iterable[str]) -> str:
     return f"typing.Literal[{listed}]" if listed else "typing.Never"
 
 
-def _exports(classes: Sequence[Class]) -> str:
-    names = [*(item.identifier for item in classes), *(inner.identifier for item in classes for inner in item.nested)]
+def _strict_names(classes: Sequence[Class]) -> dict[str, str]:
+    """Return the declaration of each client, and of each type for web requests. The names of classes come first."""
+    taken = {each.identifier for item in classes for each in item.parts}
+    declared = {name: f"    {name} = wv.strict.{name}" for name in CLIENTS if name not in taken}
+    for item in classes:
+        property_, *dicts = (unused_name(item.identifier + kind, taken) for kind in ("Property", "Sort", "Where"))
+        plain = [stored_name(each.name) for each in item.properties if is_plain(each)]
+        declared[property_] = _literal_alias(property_, plain)
+        declared |= {name: f"    {name}: typing.TypeAlias = dict[str, typing.Any]" for name in dicts}
+    return declared
+
+
+def _literal_alias(name: str, values: Sequence[str]) -> str:
+    start = f"    {name}: typing.TypeAlias = "
+    if len(start + literal(values)) <= WIDTH or not values:
+        return start + literal(values)
+    return "\n".join([f"{start}typing.Literal[", *(f"        {json.dumps(value)}," for value in values), "    ]"])
+
+
+def _exports(classes: Sequence[Class], others: Iterable[str]) -> str:
+    names = [*(each.identifier for item in classes for each in item.parts), *others]
     return "__all__ = [\n" + "".join(f'    "{name}",\n' for name in [*sorted(names), "verify"]) + "]\n"
 
 

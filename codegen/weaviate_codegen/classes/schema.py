@@ -12,7 +12,7 @@ from weaviate_codegen.classes.class_settings import settings_of
 from weaviate_codegen.errors import CodegenError, pointer
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Container, Iterable, Mapping
     from pathlib import Path
 
 _SCALARS = {
@@ -289,6 +289,16 @@ def _acronym_name(name: str) -> str | None:
     The server stores "URL" as "uRL". This returns `url`, where versions up to 0.3.0 generated only `u_rl`.
     """
     return attribute_name(name[0].upper() + name[1:]) if re.match(r"[a-z][A-Z](s?(?![a-z]))", name) else None
+
+
+def is_plain(item: Property) -> bool:
+    """Return True if a query selects a property by its name alone. The others need their fields in braces."""
+    return not item.type.startswith(("Geo", "Object", "Phone", "Reference"))
+
+
+def unused_name(name: str, taken: Container[str]) -> str:
+    """Return the name with as many underscores after it as it needs to differ from those that are taken."""
+    return unused_name(f"{name}_", taken) if name in taken else name
 
 
 def forward_name(identifier: str) -> str:

@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.api_package import api_import, api_of, check_api, rest_types
-from weaviate_codegen.classes.module import class_sources, is_strict, module, read_module
+from weaviate_codegen.classes.module import CLIENTS, class_sources, is_strict, module, read_module
 from weaviate_codegen.classes.module_check import differences
-from weaviate_codegen.classes.stub_client import CLIENTS, client_sections
+from weaviate_codegen.classes.stub_client import client_sections
 from weaviate_codegen.classes.stub_dicts import Dicts
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
@@ -61,7 +61,7 @@ def write_module(
     out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None, strict: bool = False
 ) -> None:
     """Write the module, and its stub. A module that has a stub keeps it, because an outdated one would hide it."""
-    if is_strict(read_module(out)) or strict:  # reading refuses a file that was not generated
+    if strict := is_strict(read_module(out)) or strict:  # reading refuses a file that was not generated
         classes = [replace(item, is_strict=True) for item in classes]
     beside = out.with_suffix(".pyi")
     if with_client := with_client or api is not None or _is_generated(beside):
@@ -69,7 +69,7 @@ def write_module(
         if api := api or earlier:
             check_api(api, beside)
         replace_file(beside, stub(classes, api).encode())
-    replace_file(out, module(classes, with_client=with_client, api=api).encode())
+    replace_file(out, module(classes, with_client=with_client, api=api, strict=strict).encode())
 
 
 def check_module(

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import literal
-from weaviate_codegen.classes.stub_dicts import is_plain, kind_of
+from weaviate_codegen.classes.schema import is_plain
+from weaviate_codegen.classes.stub_dicts import kind_of
 from weaviate_codegen.classes.stub_tables import Tables
 
 if TYPE_CHECKING:
@@ -14,8 +15,6 @@ if TYPE_CHECKING:
 
     from weaviate_codegen.classes.schema import Class
     from weaviate_codegen.classes.stub_dicts import Dicts
-
-CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _READS = ("Objects[None]", "Objects[tables.WithPages]", "Iterations", "Exports")

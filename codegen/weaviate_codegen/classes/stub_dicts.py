@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import literal
+from weaviate_codegen.classes.schema import is_plain, unused_name
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -90,11 +91,6 @@ def kind_of(item: Property) -> str:
     return "text" if name == "string" else name if name in _DATA_TYPES else "reference"
 
 
-def is_plain(item: Property) -> bool:
-    """Return True if a query selects a property by its name alone. The others need their fields in braces."""
-    return kind_of(item) not in {"geoCoordinates", "object", "phoneNumber", "reference"}
-
-
 class Dicts:
     """Writes the types of dicts for the classes of a schema."""
 
@@ -108,9 +104,7 @@ class Dicts:
         """Return the name of a type, such as "ArticleRow". It gets underscores until no class has it."""
         prefix, kind = ("Async", what[5:]) if what.startswith("Async") else ("", what)
         name = f"{prefix}{item.identifier}{kind}" if kind in _PUBLIC else f"_{item.identifier}_{what}"
-        while name in self._taken:
-            name += "_"
-        return name
+        return unused_name(name, self._taken)
 
     def sections(self) -> Iterator[str]:
         """Yield the definitions for all classes.

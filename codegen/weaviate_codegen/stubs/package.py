@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.stubs import clauses, resources
+from weaviate_codegen.stubs import clauses, clients, resources
 from weaviate_codegen.stubs.signatures import Checker, Sources
 from weaviate_codegen.wrapping import wrap
 
@@ -80,6 +80,7 @@ def generate(weaviate: Path, aio: Mapping[str, bytes]) -> Files:
     for name, write in ("clauses", _clauses), ("resources", _resources):
         texts |= {f"{name}_for_{checker.value}.pyi": write(Sources(read), checker) for checker in Checker}
         texts[f"{name}.pyi"] = _choice(name, texts[f"{name}_for_pyright.pyi"])
+    texts["clients.pyi"] = _clients(Sources(read))
     return {name: (_HEADER + text).encode() for name, text in texts.items()}
 
 
@@ -104,6 +105,11 @@ def _clauses(sources: Sources, checker: Checker) -> str:
 def _resources(sources: Sources, checker: Checker) -> str:
     lines = [*resources.VARIABLES, *resources.resource_classes(sources, checker)]
     return _module("The clients and their resources. `tables.pyi` explains their methods.", lines, sources, checker)
+
+
+def _clients(sources: Sources) -> str:
+    lines = list(clients.client_classes(sources))
+    return _module("The clients of a `--strict` module without a stub.", lines, sources, Checker.OTHERS)
 
 
 def _module(docstring: str, lines: Iterable[str], sources: Sources, checker: Checker) -> str:

@@ -19,12 +19,12 @@ LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
 BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
 
 
-@pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "today"])
+@pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "--client", "--strict"])
 def library(request, tmp_path_factory):
     file = RELEASES / request.param / "library.py"
-    if request.param == "today":
+    if request.param.startswith("--"):
         file = tmp_path_factory.mktemp("generated") / "library.py"
-        main(["classes", "--client", "--schema", str(SCHEMA), "--out", str(file)])
+        main(["classes", request.param, "--schema", str(SCHEMA), "--out", str(file)])
     return load_module(file, "library_of_a_service")
 
 

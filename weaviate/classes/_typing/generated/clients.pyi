@@ -1,0 +1,95 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+"""The clients of a `--strict` module without a stub."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+
+from collections.abc import Awaitable
+from collections.abc import Callable
+from collections.abc import Mapping
+from typing import Literal
+from typing import Self
+from typing import overload
+from weaviate.async_client import AsyncClient
+from weaviate.async_client import AsyncRestT_co
+from weaviate.client import Client
+from weaviate.client import RestT_co
+from weaviate.config import Retry
+from weaviate.types import TimeoutConfig
+
+
+class TypedClient(Client[RestT_co]):
+    """`weaviate.Client`, on which type checkers report a forgotten tenant."""
+
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> TenantClient[RestT_co]:
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
+        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
+        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
+        batch, which starts with the settings that this client got from `batch.configure`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.with_options(timeout=(1, 5)).timeout_config
+        (1, 5)"""
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> TypedClient[RestT_co]:
+        """Return a copy with other settings that shares connections and credentials."""
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self:
+        """Return a copy with other settings that shares connections and credentials."""
+
+class TenantClient(TypedClient[RestT_co]):
+    """The result of `client.with_options(tenant=...)`, for annotations."""
+
+class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
+    """`weaviate.AsyncClient`, on which type checkers report a forgotten tenant."""
+
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+    ) -> AsyncTenantClient[AsyncRestT_co]:
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
+        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
+        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
+        batch, which starts with the settings that this client got from `batch.configure`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.with_options(timeout=(1, 5)).timeout_config
+        (1, 5)"""
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+    ) -> AsyncTypedClient[AsyncRestT_co]:
+        """Return a copy with other settings that shares connections and credentials."""
+    @overload
+    def with_options(
+        self, *, timeout: TimeoutConfig | None = None,
+        headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+    ) -> Self:
+        """Return a copy with other settings that shares connections and credentials."""
+
+class AsyncTenantClient(AsyncTypedClient[AsyncRestT_co]):
+    """The result of `client.with_options(tenant=...)`, for annotations."""
