@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Self, cast, overload
+from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate._core.arguments import check_type
 from weaviate.aio.builder import AsyncGraphQL
-from weaviate.gql.aggregate import AggregateQuery
+from weaviate.gql.aggregate import AggregateQuery, SelfAggregate
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
@@ -40,7 +40,7 @@ class AsyncGetBuilder(GetQuery[JsonObject, str], AsyncGraphQL[JsonObject]):
 class AsyncAggregateBuilder(AggregateQuery[JsonObject, str], AsyncGraphQL[JsonObject]):
     """A query for metrics of one class."""
 
-    def with_fields(self, field: str | Sequence[str]) -> Self:
+    def with_fields(self: SelfAggregate, field: str | Sequence[str]) -> SelfAggregate:
         """Select metrics of a property, such as "wordCount { mean maximum }". Pass a list for several properties."""
         self._fields.extend(property_nodes(field))
         return self

@@ -50,6 +50,9 @@ if TYPE_CHECKING:
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 T = TypeVar("T")
+SelfQuery = TypeVar("SelfQuery", bound="TypedClassQuery[Any, Any, Any]")
+SelfGet = TypeVar("SelfGet", bound="TypedGetQuery[Any, Any, Any, Any]")
+SelfAggregate = TypeVar("SelfAggregate", bound="TypedAggregateQuery[Any, Any]")
 
 if TYPE_CHECKING:
     import typing_extensions
@@ -86,15 +89,15 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
     _expiring: Mapping[str, JsonObject] | None = MappingProxyType({})
     _model: type[A]
 
-    def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+    def with_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
-    def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+    def and_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
         """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
         return super().and_where(content.content if isinstance(content, Condition) else content)
 
-    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName]]) -> Self:
+    def with_near_object(self: SelfQuery, content: Neighbor, **options: Unpack[SearchOptions[VectorName]]) -> SelfQuery:
         """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
         return super().with_near_object(_near_object(content, self._class_name), **options)
 
@@ -153,7 +156,7 @@ class TypedGetQuery(
                 f"properties must be properties of {model.__name__}, such as {example_of(model)}: {selected!r:.200}"
             ) from None
 
-    def with_additional(self, properties: Any) -> Self:
+    def with_additional(self: SelfGet, properties: Any) -> SelfGet:
         """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
 
         After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
@@ -172,19 +175,21 @@ class TypedGetQuery(
         self._has_default_selection = False
         return self
 
-    def with_sort(self, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]) -> Self:
+    def with_sort(
+        self: SelfGet, content: Ordering[A] | Sort | AnyDict | Sequence[Ordering[A] | Sort | AnyDict]
+    ) -> SelfGet:
         """Sort by `Article.title.asc()`, or by a list of such orders. Each call adds more sort keys."""
         items: Sequence[Any] = cast("Any", content) if isinstance(content, (list, tuple)) else [content]
         return super().with_sort([item.content if isinstance(item, Ordering) else item for item in items])
 
     def with_bm25(
-        self,
+        self: SelfGet,
         query: str,
         properties: Sequence[str | Sized[A]] | None = None,
         *,
         search_operator: AnyDict | None = None,
         depth: int | None = None,
-    ) -> Self:
+    ) -> SelfGet:
         """Search by keywords in all text properties, or in `properties`: `[Article.title.boost(2), Article.body]`.
 
         `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
@@ -197,14 +202,14 @@ class TypedGetQuery(
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator, depth=depth)
 
     def with_hybrid(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
-        self,
+        self: SelfGet,
         query: str,
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
         fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
-    ) -> Self:
+    ) -> SelfGet:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
         `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
@@ -219,11 +224,13 @@ class TypedGetQuery(
         """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
-    def with_consistency_level(self, consistency_level: dicts.Level | OtherText) -> Self:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+    def with_consistency_level(self: SelfGet, consistency_level: dicts.Level | OtherText) -> SelfGet:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
         return super().with_consistency_level(consistency_level)
 
-    def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
+    def with_group_by(
+        self: SelfGet, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int
+    ) -> SelfGet:
         """Group the hits of a search by a property, and return the best hit of each group.
 
         Select `Article.additional.group(...)` to read the other hits.
@@ -231,7 +238,7 @@ class TypedGetQuery(
         return super().with_group_by(_names(properties, "group by") or [], groups, objects_per_group)
 
     def with_generate(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
-        self,
+        self: SelfGet,
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
@@ -239,14 +246,14 @@ class TypedGetQuery(
         provider: dicts.Provider | OtherText | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
-    ) -> Self:
+    ) -> SelfGet:
         """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
         names = _names(grouped_properties, "generate")
         return super().with_generate(
             single_prompt, grouped_task, names, provider=provider, model=model, options=options
         )
 
-    def with_rerank(self, property: str | Filterable[A], query: str | None = None) -> Self:
+    def with_rerank(self: SelfGet, property: str | Filterable[A], query: str | None = None) -> SelfGet:
         """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
         return super().with_rerank(property if isinstance(property, str) else own_name(property, "rerank"), query)
 
@@ -471,26 +478,26 @@ class TypedAggregateQuery(
         super().__init__(_class_name(model), connection, settings=settings)
         self._use_model(model)
 
-    def with_fields(self, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> Self:
+    def with_fields(self: SelfAggregate, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> SelfAggregate:
         """Select metrics, such as `Article.word_count.agg.mean`, or lists of metrics. Each call adds more metrics."""
         for item in metrics:
             self._fields.extend(metric.node() for metric in _metrics(item))
         return self
 
-    def with_group_by_filter(self, properties: Sequence[str | Filterable[A]]) -> Self:
+    def with_group_by_filter(self: SelfAggregate, properties: Sequence[str | Filterable[A]]) -> SelfAggregate:
         """Return one row for each value of a property. `row[Article.published]` is the value."""
         super().with_group_by_filter(_names(properties, "group by") or [])
         self._fields.extend(parse_selection("groupedBy{path value}"))
         return self
 
     def with_bm25(
-        self,
+        self: SelfAggregate,
         query: str,
         properties: Sequence[str | Filterable[A]] | None = None,
         *,
         search_operator: AnyDict | None = None,
         depth: int | None = None,
-    ) -> Self:
+    ) -> SelfAggregate:
         """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
 
         `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
@@ -502,7 +509,7 @@ class TypedAggregateQuery(
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator, depth=depth)
 
     def with_hybrid(
-        self,
+        self: SelfAggregate,
         query: str,
         alpha: float | None = None,
         vector: Vector | None = None,
@@ -510,7 +517,7 @@ class TypedAggregateQuery(
         *,
         fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
-    ) -> Self:
+    ) -> SelfAggregate:
         """Aggregate the results of a hybrid search, to get its total and facets.
 
         With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector

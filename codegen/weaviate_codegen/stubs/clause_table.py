@@ -235,7 +235,6 @@ def _selecting_itself(query: str, row: str) -> list[Form]:
     return [
         Form(f"checks.{query}[_Self]"),
         *_selecting(f"selections.{row}[selections.Result]", OTHERS),
-        Form("", checkers=frozenset(OTHERS), returns="Self"),
     ]
 
 

@@ -80,7 +80,8 @@ def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Ite
     """Yield the overloads that select more, then those for a query without checks, then those that check."""
     if checker is Checker.OTHERS:
         method = _or_any(method, "str")
-        yield from _overloads(method, clause.selecting, clause.typed, checker) or [method]
+        yield from _overloads(method, clause.selecting, clause.typed, checker)
+        yield method.typed("_Self").on("_Self")  # jedi matches no protocol, and reads `Self` as the defining class
         return
     yield from _overloads(method, clause.selecting, clause.typed, checker)
     if all(form.self_type for form in clause.forms):

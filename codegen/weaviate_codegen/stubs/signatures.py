@@ -198,7 +198,8 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
     if given.kwarg:
         parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
     is_async, docstring = isinstance(node, ast.AsyncFunctionDef), ast.get_docstring(node) or ""
-    return Signature(node.name, tuple(parameters[1:]), _text(node.returns), is_async, docstring=docstring)
+    returns = re.sub(r"^Self\w+$", "Self", _text(node.returns))  # a variable such as `SelfGet`
+    return Signature(node.name, tuple(parameters[1:]), returns, is_async, docstring=docstring)
 
 
 def _text(annotation: ast.expr | None) -> str:

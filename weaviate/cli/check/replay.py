@@ -379,4 +379,4 @@ def _has_operand(where: Any, operand: Any) -> bool:
 
 
 def _returns_builder(method: Callable[..., Any]) -> bool:
-    return cast("dict[str, Any]", getattr(method, "__annotations__", {})).get("return") == "Self"
+    return str(cast("dict[str, Any]", getattr(method, "__annotations__", {})).get("return")).startswith("Self")
