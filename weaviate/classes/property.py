@@ -50,6 +50,10 @@ class TypedProperty:
         """Return the `dataType` of the property's definition."""
         return [self.data_type]
 
+    def value_type(self) -> Any:
+        """Return the Python type of a value."""
+        return self.codec.value_type
+
     if not TYPE_CHECKING:  # each kind of property declares its own types
 
         def __class_getitem__(cls, parameters: Any) -> Any:
@@ -174,6 +178,7 @@ class Codec:
     value of another type. Without `decode`, the Python value is the JSON.
     """
 
+    value_type: type
     expected: str
     filter_key: str
     encode: Callable[[Any], Any]

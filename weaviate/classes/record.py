@@ -6,8 +6,10 @@
 from __future__ import annotations
 
 import difflib
+import inspect
 import json
 import uuid as uuid_lib
+from functools import partial
 from typing import (
     TYPE_CHECKING,
     Any,
@@ -103,6 +105,24 @@ class Properties(metaclass=RecordType):
     The first is the typed class. The second is its `Path` class, which offers the same properties to queries that reach
     the class through a cross-reference.
     """
+
+
+class _ConstructorSignature:
+    """The `__signature__` of a typed class, from which IPython and `help` show its properties."""
+
+    def __get__(self, instance: object, owner: type[Record]) -> inspect.Signature | None:
+        if instance is not None or not owner._attributes or owner.__init__ is not Record.__init__:
+            return None
+        keyword = partial(inspect.Parameter, kind=inspect.Parameter.KEYWORD_ONLY)
+        parameters = [
+            keyword(name, annotation=item.value_type(), default=...)
+            if item.is_required
+            else keyword(name, annotation=item.value_type() | None, default=None)
+            for name, item in owner._attributes.items()
+        ]
+        if issubclass(owner, Model) and "uuid" not in owner._attributes:
+            parameters.append(keyword("uuid", annotation=uuid_lib.UUID | str | None, default=None))
+        return inspect.Signature(parameters)
 
 
 @upgrade_pickles
@@ -224,6 +244,7 @@ class Record(metaclass=RecordType):
         return json_schema(cls)
 
     if not TYPE_CHECKING:
+        __signature__ = _ConstructorSignature()
 
         @property
         def __dict__(self) -> JsonObject:

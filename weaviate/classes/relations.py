@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import uuid as uuid_lib
+from types import GenericAlias
 from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar, cast, overload
 
 from weaviate._compat.old_forms import path_behind
@@ -68,6 +69,9 @@ class Object(Nesting[N, N, Missing]):
 
     data_type = "object"
 
+    def value_type(self) -> Any:
+        return self.kind
+
     def encode(self, value: Any) -> Any:
         """Return the JSON for a nested object."""
         if not isinstance(value, self.kind):
@@ -83,6 +87,9 @@ class ObjectList(Nesting[N, "list[N]", Missing]):
     """Declares an `object[]` property on a typed class. Its value is a list of instances of a `Nested` class."""
 
     data_type = "object[]"
+
+    def value_type(self) -> Any:
+        return GenericAlias(list, self.kind)
 
     def encode(self, value: Any) -> Any:
         """Return the JSON for a list of nested objects."""
@@ -121,6 +128,9 @@ class Reference(MutableProperty, Generic[L_co]):
 
     def data_types(self) -> list[str]:
         return list(self.targets)
+
+    def value_type(self) -> Any:
+        return list
 
     if TYPE_CHECKING:
 

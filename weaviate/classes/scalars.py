@@ -7,6 +7,7 @@ import math
 import uuid
 from base64 import b64decode, b64encode
 from decimal import Decimal
+from types import GenericAlias
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeVar, overload
 
 from weaviate._core.arguments import is_uuid, rfc3339
@@ -80,7 +81,7 @@ class Text(TypedProperty, Generic[Missing]):
 
     data_type = "text"
     expression_type = TextExpression
-    codec = Codec("str", "valueText", _text)
+    codec = Codec(str, "str", "valueText", _text)
 
     if TYPE_CHECKING:
 
@@ -99,7 +100,7 @@ class Int(TypedProperty, Generic[Missing]):
 
     data_type = "int"
     expression_type = IntExpression
-    codec = Codec("int", "valueInt", _int, int)
+    codec = Codec(int, "int", "valueInt", _int, int)
 
     if TYPE_CHECKING:
 
@@ -118,7 +119,7 @@ class Number(TypedProperty, Generic[Missing]):
 
     data_type = "number"
     expression_type = NumberExpression
-    codec = Codec("a finite float", "valueNumber", _number, float)
+    codec = Codec(float, "a finite float", "valueNumber", _number, float)
 
     if TYPE_CHECKING:
 
@@ -137,7 +138,7 @@ class Boolean(TypedProperty, Generic[Missing]):
 
     data_type = "boolean"
     expression_type = BooleanExpression
-    codec = Codec("bool", "valueBoolean", _boolean)
+    codec = Codec(bool, "bool", "valueBoolean", _boolean)
 
     if TYPE_CHECKING:
 
@@ -156,7 +157,7 @@ class Date(TypedProperty, Generic[Missing]):
 
     data_type = "date"
     expression_type = DateExpression
-    codec = Codec("a datetime with a time zone", "valueDate", _date, datetime.datetime.fromisoformat)
+    codec = Codec(datetime.datetime, "a datetime with a time zone", "valueDate", _date, datetime.datetime.fromisoformat)
 
     if TYPE_CHECKING:
 
@@ -175,7 +176,7 @@ class Uuid(TypedProperty, Generic[Missing]):
 
     data_type = "uuid"
     expression_type = UuidExpression
-    codec = Codec("a UUID", "valueText", _uuid, uuid.UUID)
+    codec = Codec(uuid.UUID, "a UUID", "valueText", _uuid, uuid.UUID)
 
     if TYPE_CHECKING:
 
@@ -194,7 +195,7 @@ class Blob(TypedProperty, Generic[Missing]):
 
     data_type = "blob"
     expression_type = Value
-    codec = Codec("bytes", "", _blob, b64decode)
+    codec = Codec(bytes, "bytes", "", _blob, b64decode)
 
     if TYPE_CHECKING:
 
@@ -219,7 +220,7 @@ class Geo(TypedProperty, Generic[Missing]):
 
     data_type = "geoCoordinates"
     expression_type = GeoExpression
-    codec = Codec("GeoCoordinates", "valueGeoRange", _geo, GeoCoordinates.from_dict)
+    codec = Codec(GeoCoordinates, "GeoCoordinates", "valueGeoRange", _geo, GeoCoordinates.from_dict)
 
     if TYPE_CHECKING:
 
@@ -238,7 +239,7 @@ class Phone(TypedProperty, Generic[Missing]):
 
     data_type = "phoneNumber"
     expression_type = PhoneExpression
-    codec = Codec("PhoneNumber", "", _phone, PhoneNumber.from_dict)
+    codec = Codec(PhoneNumber, "PhoneNumber", "", _phone, PhoneNumber.from_dict)
 
     def payload(self, raw: Any) -> Any:
         """Return the JSON for writing a phone number back, without the fields that the server computed."""
@@ -260,6 +261,9 @@ class ListProperty(MutableProperty, Generic[V, I, Missing]):
     """A list property. Items have the type `V` when they are read, and may have the type `I` when they are written."""
 
     expression_type: ClassVar[Any] = ListExpression
+
+    def value_type(self) -> Any:
+        return GenericAlias(list, self.codec.value_type)
 
     def encode(self, value: Any) -> Any:
         """Return the JSON for a list."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect import operations
@@ -31,6 +31,8 @@ _REQUIRED = {
     "classifyProperties": "with_classify_properties",
 }
 
+SelfConfig = TypeVar("SelfConfig", bound="BaseConfigBuilder")
+
 
 class BaseConfigBuilder:
     """The members that `ConfigBuilder` and `AsyncConfigBuilder` share: all but `do`."""
@@ -47,51 +49,51 @@ class BaseConfigBuilder:
         vars(fork).update(vars(self), _config=dict(self._config))
         return fork
 
-    def with_type(self, classification_type: str) -> Self:
+    def with_type(self: SelfConfig, classification_type: str) -> SelfConfig:
         """Set the type: "knn", "zeroshot", or a type of a module."""
         self._config["type"] = check_type(classification_type, str, "classification_type")
         return self
 
-    def with_k(self, k: int) -> Self:
+    def with_k(self: SelfConfig, k: int) -> SelfConfig:
         """Set the number of neighbors that the type "knn" compares."""
         try:
             return self.with_settings({"k": operator.index(k)})
         except TypeError:
             raise TypeError(f"k must be int, {type(k).__name__} was given") from None
 
-    def with_class_name(self, class_name: ClassName) -> Self:
+    def with_class_name(self: SelfConfig, class_name: ClassName) -> SelfConfig:
         """Set the class whose objects are classified."""
         self._config["class"] = class_name_of(class_name)
         return self
 
-    def with_classify_properties(self, classify_properties: Sequence[str]) -> Self:
+    def with_classify_properties(self: SelfConfig, classify_properties: Sequence[str]) -> SelfConfig:
         """Set the properties to fill in."""
         self._config["classifyProperties"] = _names(classify_properties, "classify_properties")
         return self
 
-    def with_based_on_properties(self, based_on_properties: Sequence[str]) -> Self:
+    def with_based_on_properties(self: SelfConfig, based_on_properties: Sequence[str]) -> SelfConfig:
         """Set the properties to compare."""
         self._config["basedOnProperties"] = _names(based_on_properties, "based_on_properties")
         return self
 
-    def with_source_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
+    def with_source_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
         """Filter the objects to classify."""
         return self._filter("sourceWhere", where_filter)
 
-    def with_training_set_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
+    def with_training_set_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
         """Filter the objects that the classification learns from."""
         return self._filter("trainingSetWhere", where_filter)
 
-    def with_target_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
+    def with_target_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
         """Filter the objects that the classification may choose as targets of cross-references."""
         return self._filter("targetWhere", where_filter)
 
-    def with_wait_for_completion(self) -> Self:
+    def with_wait_for_completion(self: SelfConfig) -> SelfConfig:
         """Make `do()` wait until the classification has completed or failed."""
         self._wait = True
         return self
 
-    def with_settings(self, settings: AnyDict) -> Self:
+    def with_settings(self: SelfConfig, settings: AnyDict) -> SelfConfig:
         """Add settings that are specific to the classification type, such as `{"k": 3}` for "knn"."""
         if not isinstance(settings, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
             raise TypeError(f"settings must be a dict, {type_name(settings)} was given")
