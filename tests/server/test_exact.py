@@ -137,11 +137,48 @@ def test_a_write_by_words_warns_before_it_changes_other_texts(client, files):
     assert numbers(client, files) == [0, 1, 2, 3]
 
 
+@pytest.mark.parametrize(
+    ("where", "exact", "warning"),
+    [
+        (text("Like", "Report*"), False, "also matches objects whose source is 'Annual report'.*single words"),
+        (text("Like", "Report*"), True, "also matches objects whose source is 'Annual report'"),
+        (joined("Or", text("Like", "Report*"), text("Equal", "b.pdf")), True, "also matches .* 'Annual report'"),
+        (text("Like", "man*pdf"), False, "skips objects whose source is 'manual.pdf'"),
+        (text("NotEqual", "report.pdf"), False, "skips objects whose source is 'manual.pdf'.*exact=True"),
+        (joined("And", text("NotEqual", "x.pdf"), text("NotEqual", "y.pdf")), False, "skips .* 'report.pdf'"),
+    ],
+)
+def test_like_and_not_equal_warn_before_a_write(client, make_class, where, exact, warning):
+    rows = [{"source": each} for each in ("report.pdf", "manual.pdf", "Annual report", "notes.txt")]
+    name = fill(client, make_class(SOURCE, NUMBER), rows)
+
+    with pytest.raises(UserWarning, match=warning):
+        client.batch.delete_objects(name, where, exact=exact)
+    with pytest.raises(UserWarning, match=warning):
+        client.batch.update_objects(name, {"number": 9}, where=where, exact=exact)
+
+    assert numbers(client, name) == [0, 1, 2, 3]
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.parametrize(
+    "where",
+    [joined("Not", text("Equal", "a.pdf")), joined("Not", text("Like", "pd*")), text("ContainsNone", ["a.pdf"])],
+)
+def test_every_negation_warns_before_it_skips_other_texts(client, files, where):
+    with pytest.raises(UserWarning, match="skips objects whose source is"):
+        client.batch.delete_objects(files, where)
+
+
 def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
     def matches(where, sender=client):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]
 
     assert matches(text("Equal", "report.pdf")) == 1
+    assert matches(text("Like", "Rep*")) == matches(text("Like", "report")) == 1
+    assert matches(text("Like", "*.pdf")) == matches(text("NotEqual", "notes.txt")) == 4
+    assert matches(joined("And", text("NotEqual", "a.pdf"), below(1))) == 0
+    assert matches(joined("Or", text("NotEqual", "a.pdf"), below(3))) == 3
     assert matches(text("ContainsAll", ["report", "pdf"])) == 1  # single words mean words
     assert matches(joined("Or", text("Equal", "a.pdf"), below(3))) == 4
     assert matches(text("Equal", "a.pdf"), client.with_options(repairs=False)) == 4

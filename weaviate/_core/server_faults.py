@@ -139,9 +139,8 @@ OLD_WORDS = Fault(
     first=((1, 30),),
 )
 OTHER_TEXTS = Fault(
-    "compares the words of a text, without stop words. So this delete or update of {0} also matches objects whose {1}"
-    " is {3!r:.80}, although the filter has {2:.80}. To compare whole values, pass exact=True, or create the property"
-    ' with "tokenization": "field". If you mean words, use has_words or Like.'
+    "compares the words of a text, without stop words. So this delete or update of {} {} objects whose {} is {!r:.80},"
+    " although the filter has {:.80}. {}"
 )
 OLD_VERSIONS = Fault(
     "lets NotEqual, ContainsNone and Not on {} match the old versions of changed objects, also in a batch delete. Add a"

@@ -71,6 +71,16 @@ class Analyzer:
         return unicodedata.normalize("NFC", folded)
 
 
+def like_pattern(text: str) -> re.Pattern[str]:
+    """Compile a `Like` pattern with the wildcards `*` and `?` to a regular expression.
+
+    Each part between stars is an atomic group at its first match. That loses no matches, and avoids backtracking.
+    """
+    first, *others = (re.escape(part).replace(r"\?", ".") for part in re.split(r"\*+", text))
+    middle = "".join(f"(?>.*?{part})" for part in others[:-1])
+    return re.compile(f"{first}{middle}.*{others[-1]}" if others else first)
+
+
 def encoded_token(token: str) -> bytes:
     """Return a token as UTF-8 bytes, or `EMPTY_TOKEN` for an empty token, as in `Analyzer.encoded`."""
     return token.encode() or EMPTY_TOKEN

@@ -52,6 +52,8 @@ class ClassRequest(SelectedField):
     """The uuids to which a "Write" is restricted, or None if it is not restricted to known objects."""
     is_provisional: bool = False
     """True if the rewritten filter may match objects that are written later and don't match the user's filter."""
+    is_exact: bool = False
+    """True for a write whose caller compares the whole texts of the matches."""
     checks_texts: bool = False
     """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
     required: frozenset[str] = frozenset()

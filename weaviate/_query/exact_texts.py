@@ -12,13 +12,13 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.definitions import properties_by_name, section
-from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, stopwords_of
+from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, like_pattern, stopwords_of
 from weaviate._query.conditions import METADATA, by_uuids, combined, conditions, listed, with_enum_names
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
+    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
     from weaviate._core.server_faults import Release
     from weaviate.types import JsonObject
@@ -75,6 +75,10 @@ class TextCondition:
             case "NotEqual":
                 targets = _targets(row, self.path)
                 return any(self.values.isdisjoint(listed(target.get(self.path[-1]))) for target in targets)
+            # Only the warning compares patterns. It ignores case, as the server does for words.
+            case "Like":
+                pattern = like_pattern("".join(self.values).lower())
+                return any(pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
             case _:
                 return not self.values.isdisjoint(self.texts(row))
 
@@ -87,12 +91,16 @@ class TextCondition:
         # The other tokenizers need a dictionary, which may be disabled on the server.
         if definition.get("tokenization") not in TOKENIZERS:
             return False
-        analyzer = Analyzer.of(definition)
+        # The server rejects a filter text that consists only of stop words.
+        return all(self.words_of(text, release) for text in self.values)
+
+    def words_of(self, text: str, release: Release) -> list[str]:
+        """Return the tokens that the server compares for a value of the filter."""
+        analyzer = Analyzer.of(self.definition)
         stopwords = frozenset[str]()
         if analyzer.tokenization == "word" or release < _FIRST_WITH_STOPWORDS_ONLY_IN_WORDS:
-            stopwords = stopwords_of(definition, section(self.owner, "invertedIndexConfig"))
-        # The server rejects a filter text that consists only of stop words.
-        return all(any(token and token not in stopwords for token in analyzer.tokens(text)) for text in self.values)
+            stopwords = stopwords_of(self.definition, section(self.owner, "invertedIndexConfig"))
+        return [token for token in analyzer.tokens(text) if token and token not in stopwords]
 
 
 def _targets(row: JsonObject, path: Sequence[str]) -> Iterator[JsonObject]:
@@ -106,7 +114,7 @@ def _targets(row: JsonObject, path: Sequence[str]) -> Iterator[JsonObject]:
             yield from _targets(target, rest)
 
 
-def compared_clauses(where: Any) -> list[JsonObject]:
+def compared_clauses(where: Any, operators: Collection[str] = OPERATORS) -> list[JsonObject]:
     """Return the conditions of a filter that `exact=True` may have to compare as whole values.
 
     The result can include conditions on uuids and dates, because only the class definition shows which properties are
@@ -115,7 +123,7 @@ def compared_clauses(where: Any) -> list[JsonObject]:
     return [
         clause
         for clause in conditions(where)
-        if clause["operator"] in OPERATORS
+        if clause["operator"] in operators
         and clause.keys() & {"valueString", "valueText"}
         and not isinstance(_value(clause), Words)
         and listed(clause["path"])[-1] not in METADATA
@@ -140,10 +148,16 @@ class ExactFilter:
     `compared_clauses(where)`.
     """
 
-    def __init__(self, where: JsonObject, class_name: str, classes: Mapping[str, JsonObject]) -> None:
+    def __init__(
+        self,
+        where: JsonObject,
+        class_name: str,
+        classes: Mapping[str, JsonObject],
+        operators: Collection[str] = OPERATORS,
+    ) -> None:
         self._where = with_enum_names(where)
         self.texts: list[TextCondition] = []
-        for clause in compared_clauses(self._where):
+        for clause in compared_clauses(self._where, operators):
             owner = classes[owner_of(clause, class_name)]
             if _is_text(clause, owner):
                 self.texts.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
@@ -164,6 +178,11 @@ class ExactFilter:
 
         where = self._with_texts(widen)
         return None if isinstance(where, bool) else where
+
+    def with_candidates(self, texts: Sequence[TextCondition], candidates: JsonObject) -> JsonObject:
+        """Return a filter for the `candidates` that the server would match if the conditions `texts` let them pass."""
+        rest = self._with_texts(lambda each, is_negated: not is_negated if each in texts else each.clause)
+        return candidates if isinstance(rest, bool) else combined("And", candidates, rest)
 
     @property
     def selection(self) -> list[str]:
@@ -235,7 +254,7 @@ def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
     Raises `QueryValueError` for a text in a nested object, and `QueryTypeError` for a list given to Equal or NotEqual.
     """
     name: str = listed(clause["path"])[-1]
-    if _data_type(name, owner) not in _TEXT_TYPES:
+    if _data_type(name, owner) not in _TEXT_TYPES or ("." in name and clause["operator"] == "Like"):
         return False  # uuids and dates also take valueText, and the server reports unknown names
     if "." in name:
         raise QueryValueError(

@@ -25,6 +25,7 @@ from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
 from weaviate._query.workarounds.living_objects import LivingObjects, ShownExpiry
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
 from weaviate._query.workarounds.null_filters import NullFilter
+from weaviate._query.workarounds.other_texts import OtherTexts
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.search_groups import KeywordGroups
 from weaviate._query.workarounds.search_pages import AutocutPage, GroupPage
@@ -37,7 +38,7 @@ from weaviate._query.workarounds.vector_searches import (
     OpenDistance,
 )
 from weaviate._query.workarounds.whole_counts import CountOfAllReplicas
-from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
+from weaviate._query.workarounds.writes import OldWords, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateGraphQLError
@@ -165,6 +166,7 @@ class QueryApi:
         among: Sequence[str] | None = None,
         *,
         warns: bool = False,
+        exact: bool = False,
     ) -> Flow[RightFilter]:
         """Apply the workarounds to the filter of a delete or an update of the class `name`.
 
@@ -172,12 +174,15 @@ class QueryApi:
         that is written later, so its `is_provisional` is False.
 
         With `warns`, warn if the filter matches an object only because the server compares texts word by word, as
-        `Equal "a.pdf"` matches "b.pdf". A job that calls this method repeatedly sets `warns` only once.
+        `Equal "a.pdf"` matches "b.pdf". A job that calls this method repeatedly sets `warns` only once. With `exact`,
+        the caller compares whole texts itself, so only `Like` can warn.
         """
         if among is not None:
             where = combined("And", where, by_uuids(among))
         arguments = {"where": where, "tenant": tenant}
-        request = ClassRequest(name, name, arguments, None, kind="Write", among=among, checks_texts=warns)
+        request = ClassRequest(
+            name, name, arguments, None, kind="Write", among=among, checks_texts=warns, is_exact=exact
+        )
         return self._rewrite_filter(request)
 
     def _rewrite_filter(self, request: ClassRequest) -> Flow[RightFilter]:

@@ -198,7 +198,10 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     __slots__ = ()
 
     def like(self, pattern: str) -> Condition[R]:
-        """Match a pattern. `*` stands for any characters, `?` for one."""
+        """Match texts with a word that fits a pattern. `*` stands for any characters, `?` for one.
+
+        So "Report*" matches "Annual report". Only with the tokenization "field" must the whole text fit.
+        """
         return self._condition("Like", "valueText", pattern)
 
     def has_words(self, text: str) -> Condition[R]:
@@ -328,7 +331,10 @@ class ListExpression(Sized[R], Generic[R, T]):
         return self._condition("GreaterThanEqual", self._filter_key, value)
 
     def like(self: ListExpression[R, str], pattern: str) -> Condition[R]:
-        """Match lists with a text that fits a pattern. `*` stands for any characters, `?` for one."""
+        """Match lists with a word that fits a pattern. `*` stands for any characters, `?` for one.
+
+        Only with the tokenization "field" must a whole text fit.
+        """
         return self._condition("Like", "valueText", pattern)
 
     def has_words(self: ListExpression[R, str], text: str) -> Condition[R]:

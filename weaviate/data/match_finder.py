@@ -111,8 +111,8 @@ class MatchFinder:
             return RightFilter({})
         if not self._writes:
             return (yield from self._queries.read_filter(self._name, self._tenant, self._where))
-        means_words = self._exact is None
-        return (yield from self._queries.write_filter(self._name, self._tenant, self._where, warns=means_words))
+        exact = self._exact is not None
+        return (yield from self._queries.write_filter(self._name, self._tenant, self._where, warns=True, exact=exact))
 
     def _find_among(self, where: JsonObject, uuids: list[str]) -> Flow[list[str]]:
         """Return the subset of `uuids` that matches a filter.

@@ -1,8 +1,7 @@
 """Workarounds and warnings that apply only to deletes and updates.
 
 `SparedUuids`, `StaleNullState` and `UnindexedLength` keep a write from changing objects that match only because an
-index is wrong. `OldWords` and `OtherTexts` only warn: about matches by words that an update has removed, and about
-texts that match because the server compares words and not whole texts.
+index is wrong. `OldWords` only warns, about matches by words that an update has removed.
 """
 
 from __future__ import annotations
@@ -11,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.arguments import get_valid_uuid, is_uuid
-from weaviate._core.definitions import expiry_property, properties_by_name, section
+from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.uuids import uuid_spellings
 from weaviate._query.conditions import (
     COMPARISONS,
@@ -28,15 +27,12 @@ from weaviate._query.conditions import (
     replaced,
     signed_conditions,
 )
-from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
-from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import UUID, LookUpError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
-from weaviate.exceptions import QueryTypeError, QueryValueError
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest
-    from weaviate._query.exact_texts import TextCondition
     from weaviate._query.staged_query import StageFlow
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
@@ -260,90 +256,3 @@ class OldWords(Workaround):
             if clause["operator"] in self.triggers and clause.keys() & {"valueString", "valueText"}
         ]
         return [name for name in dict.fromkeys(names) if name is not None and name not in METADATA]
-
-
-class OtherTexts(Workaround):
-    """Warn before a write by Equal or Contains changes objects whose texts differ from the texts in the filter.
-
-    Symptom: the server compares the words of a text, and ignores stop words. So `Equal "a.pdf"` matches "b.pdf".
-    Remedy: none, because v3 programs rely on that behavior. The warning recommends `exact=True`.
-    Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
-    of one page of matches.
-    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
-    """
-
-    name = "texts that are compared by words"
-    fault = server_faults.OTHER_TEXTS
-    kinds = frozenset({"Write"})
-    triggers = OPERATORS
-
-    def applies(self, request: ClassRequest) -> bool:
-        return request.checks_texts and bool(_selecting_texts(request.where))
-
-    def run(self, request: ClassRequest) -> WorkaroundFlow:
-        classes: dict[str, JsonObject] = {}
-        for name in dict.fromkeys(owner_of(clause, request.class_name) for clause in compared_clauses(request.where)):
-            classes[name] = yield from self.server.recent_class(name)
-        try:
-            exact = ExactFilter(request.where, request.class_name, classes)
-        except (QueryTypeError, QueryValueError):  # `exact=True` rejects this filter, so the warning can't advise it
-            return (yield from rows_of(request))
-        yield from self._check(request, exact, expiry_property(classes.get(request.class_name, {})))
-        return (yield from rows_of(request))
-
-    def _check(self, request: ClassRequest, exact: ExactFilter, date: str | None) -> StageFlow[None]:
-        """Read one page of matches, and warn about the first object that matches by its words but not exactly."""
-        selecting = _selecting_texts(request.where)
-        by_words = [
-            text
-            for text in exact.texts
-            if text.definition.get("tokenization") != "field" and text.clause in selecting and not _means_words(text)
-        ]
-        if not by_words:
-            return
-        selection = " ".join(filter(None, [*exact.selection, date, UUID]))  # the date hides expired objects
-        page, _ = yield from self.server.first_rows(selection, FEW, where=request.where)
-        rows = dict(zip(uuids_of(page), page, strict=True))
-        matching, follow_up = exact.decide(rows)
-        if follow_up is not None:
-            confirmed = yield from self.server.rows(UUID, where=follow_up, limit=len(rows))
-            matching += uuids_of(confirmed)
-        for uuid in sorted(rows.keys() - set(matching)):
-            for text in by_words:
-                if (other := _other_text(text, rows[uuid])) is not None:
-                    given = ", ".join(map(repr, sorted(text.values)))
-                    server_faults.OTHER_TEXTS.warn(request.class_name, ".".join(text.path), given, other)
-                    return
-
-
-def _selecting_texts(where: JsonObject) -> list[JsonObject]:
-    """Return the text conditions that select objects, such as Equal or a negated NotEqual.
-
-    Conditions that exclude objects are left out, because comparing by words only makes them exclude more.
-    """
-    compared = compared_clauses(where)
-    return [
-        clause
-        for clause, is_negated in signed_conditions(where)
-        if clause in compared and (clause["operator"] in POSITIVE_OPERATORS) != is_negated
-    ]
-
-
-def _means_words(text: TextCondition) -> bool:
-    """Return True for a Contains operator with single words, which is the usual way to ask for words in a text."""
-    if not text.clause["operator"].startswith("Contains"):
-        return False
-    if text.definition.get("tokenization") in {"lowercase", "whitespace"}:
-        return all(len(value.split()) == 1 for value in text.values)
-    return all(value.isalnum() for value in text.values)
-
-
-def _other_text(text: TextCondition, row: JsonObject) -> str | None:
-    """Return a text of a row that differs from all values of the condition `text`, to show in the warning.
-
-    `text` is a condition that selects objects by their texts, such as Equal or a negated NotEqual. Return None if the
-    row is also selected when whole texts are compared, or if it has no differing text.
-    """
-    if text.matches(row) == (text.clause["operator"] in POSITIVE_OPERATORS):
-        return None
-    return next((each for each in text.texts(row) if each not in text.values), None)

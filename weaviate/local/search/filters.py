@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
 from weaviate._core.objects import meters_between
-from weaviate._core.tokenization import Analyzer
+from weaviate._core.tokenization import Analyzer, like_pattern
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.property_values import nanoseconds
@@ -433,7 +433,7 @@ class Evaluation:
                 prefix = re.split(r"[*?]", term, maxsplit=1)[0]
                 if term == f"{prefix}*":
                     return index.between(prefix, f"{prefix}\U0010ffff", with_low=True, with_high=False, enough=enough)
-                return index.having_any(filter(_like_pattern(term).fullmatch, index.terms.values), enough)
+                return index.having_any(filter(like_pattern(term).fullmatch, index.terms.values), enough)
             case _:
                 return index.having(term)
 
@@ -529,16 +529,6 @@ class Evaluation:
 def _has_id(clause: WhereClause) -> bool:
     """Return True if a filter has a condition on the uuid of the objects themselves."""
     return any(map(_has_id, clause.operands)) if clause.operands else clause.path[0] in IDS
-
-
-def _like_pattern(text: str) -> re.Pattern[str]:
-    """Compile a `Like` pattern with the wildcards `*` and `?` to a regular expression.
-
-    Each part between stars is an atomic group at its first match. That loses no matches, and avoids backtracking.
-    """
-    first, *others = (re.escape(part).replace(r"\?", ".") for part in re.split(r"\*+", text))
-    middle = "".join(f"(?>.*?{part})" for part in others[:-1])
-    return re.compile(f"{first}{middle}.*{others[-1]}" if others else first)
 
 
 def overflowed(instant: int) -> int:
