@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+import ipaddress
 import select
+import socket
 import sys
+import time
+from collections import deque
 from contextlib import asynccontextmanager
 from math import inf
 from typing import TYPE_CHECKING, Any, cast
 
 import httpcore2
+
+from weaviate.connect.pool import SMALL_REQUEST
+from weaviate.connect.transport import WAKE_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncGenerator
@@ -19,6 +26,9 @@ if TYPE_CHECKING:
 
 _READ_SIZE = 64 * 1024
 """The size of a stream's read buffer, in bytes."""
+
+_NEXT_ADDRESS_SECONDS = 0.25
+"""The wait for one address of a host before the next one is tried too, as in RFC 8305."""
 
 _MAX_UNREAD = 100
 """The number of received chunks that may be unread before the stream pauses reading."""
@@ -34,8 +44,13 @@ class AsyncBackend(httpcore2.AsyncNetworkBackend):
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _AsyncStream:
         """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
         stream = _AsyncStream(self.exchange)
+        loop, started = asyncio.get_running_loop(), time.monotonic()
         async with _connecting(self.exchange):
-            await asyncio.get_running_loop().create_connection(lambda: stream, host, port)
+            if _is_address(host):
+                await loop.create_connection(lambda: stream, host, port)
+            else:
+                await loop.create_connection(lambda: stream, sock=await _connect_to_any(host, port))
+        self.exchange.round_trip = time.monotonic() - started
         self.stream = stream
         return stream
 
@@ -64,6 +79,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         self._loop = asyncio.get_running_loop()
         self._buffer = memoryview(bytearray(_READ_SIZE))
         self._received: list[bytes] = []
+        self._below_tls: list[asyncio.Transport] = []
 
     async def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
         if buffer:  # Python 3.12 and 3.13 would try to send an empty buffer forever
@@ -74,18 +90,37 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         if exchange.unsent:
             unsent, exchange.unsent = exchange.unsent, []
             self._transport.writelines(unsent)
-        while not self._has_news:
-            unsent_bytes = self._transport.get_write_buffer_size()
+            if (size := sum(map(len, unsent))) > SMALL_REQUEST:
+                exchange.begin_upload()
+                exchange.saw_written(size)
+        if exchange.backlog:
+            await self._wait_for_upload()
+        if not self._has_news:
             await self._wait(exchange.read_timeout())
-            if not self._has_news and self._transport.get_write_buffer_size() >= unsent_bytes:
+            if not (self._received or self._is_lost):
                 raise TimeoutError
         received, self._received = self._received, []
         if len(received) > _MAX_UNREAD:
             self._transport.resume_reading()
         if self._error and not received:
             raise httpcore2.ReadError(str(self._error))
-        exchange.is_answered |= bool(received)
-        return b"".join(received)
+        data = b"".join(received)
+        exchange.saw_read(data)
+        return data
+
+    async def _wait_for_upload(self) -> None:
+        """Wait until a large request has arrived or is answered. Progress restarts the read timeout."""
+        exchange, now = self._exchange, self._loop.time
+        end = now() + (exchange.read_timeout() or inf)
+        while not self._has_news:
+            buffered = sum(layer.get_write_buffer_size() for layer in (*self._below_tls, self._transport))
+            if exchange.upload_has_advanced(buffered):
+                end = now() + (exchange.read_timeout() or inf)
+            if not exchange.backlog:
+                return
+            if now() >= end:
+                raise TimeoutError
+            await self._wait(min(WAKE_SECONDS, end - now()))
 
     @property
     def _has_news(self) -> bool:
@@ -131,6 +166,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         start = asyncio.get_running_loop().start_tls
         async with _connecting(self._exchange):
             transport = await start(self._transport, self, ssl_context, server_hostname=server_hostname)
+        self._below_tls.append(self._transport)
         self._transport = cast("asyncio.Transport", transport)
         return self
 
@@ -158,6 +194,50 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         self._exchange.socket = None
         self._set_timer(inf)
         self._wake()
+
+
+def _is_address(host: str) -> bool:
+    try:
+        ipaddress.ip_address(host)
+    except ValueError:
+        return False
+    return True
+
+
+async def _connect_to_any(host: str, port: int) -> socket.socket:
+    """Return a socket to the address of a host that answers first. uvloop lacks asyncio's `happy_eyeballs_delay`."""
+    addresses = deque(await asyncio.get_running_loop().getaddrinfo(host, port, type=socket.SOCK_STREAM))
+    attempts: set[asyncio.Task[socket.socket]] = set()
+    errors: list[str] = []
+    try:
+        while addresses or attempts:
+            if addresses:
+                family, *_, address = addresses.popleft()
+                attempts.add(asyncio.create_task(_connect_to(family, address)))
+            timeout = _NEXT_ADDRESS_SECONDS if addresses else None
+            done, _pending = await asyncio.wait(attempts, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
+            for attempt in done:
+                attempts.remove(attempt)
+                try:
+                    return attempt.result()
+                except OSError as error:
+                    errors.append(str(error))
+    finally:
+        for attempt in attempts:
+            if not attempt.cancel() and not attempt.cancelled() and attempt.exception() is None:
+                attempt.result().close()
+    raise OSError(", ".join(dict.fromkeys(errors)))
+
+
+async def _connect_to(family: int, address: tuple[Any, ...]) -> socket.socket:
+    connected = socket.socket(family, proto=socket.IPPROTO_TCP)  # asyncio sets TCP_NODELAY only if TCP is named
+    try:
+        connected.settimeout(0)
+        await asyncio.get_running_loop().sock_connect(connected, address)
+    except BaseException:
+        connected.close()
+        raise
+    return connected
 
 
 def _has_input(descriptor: int) -> bool:

@@ -250,7 +250,7 @@ class BaseConnection:
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
                         deadline = deadline and self.timeouts.deadline(self.clock)
                     elif isinstance(step, ShortWait):
-                        short_wait = step.seconds
+                        short_wait = step.seconds and step.seconds + self.apis.latency
                     else:
                         steps = self.request(step, deadline, supply)
                         response = yield from intercept(steps, partial(self._wait, short_wait)) if short_wait else steps
@@ -309,7 +309,7 @@ class BaseConnection:
                 send = self._attempt_message
         if self.header_functions:
             supply = supply or self._new_supply()
-            yield from supply.prepare()  # before the deadline starts, because readiness checks have only half a second
+            yield from supply.prepare()  # before the deadline starts, because the functions have their own timeouts
             send = partial(supply.attempt, send)
         deadline = deadline or self.timeouts.deadline(self.clock)
         attempt = 0
@@ -356,6 +356,17 @@ class BaseConnection:
             return None, ""
         wait = policy.wait_after(attempt, request, failure, deadline)
         return wait, policy.budget_note() if policy.allows(attempt, request) and not deadline.is_over else ""
+
+    def prepare_concurrent_start(self) -> Steps[bool]:
+        """Return True if the first requests should go out together, and load the certificates for them.
+
+        That pays with TLS, where the server is often far away. A user's transport or function may expect one at a time.
+        """
+        load = getattr(self._transport, "load_certificates", None)
+        if load is None or self.address.scheme != "https" or self.header_functions:
+            return False
+        yield Blocking(load)
+        return True
 
     def ask_over_tls(self, request: Request) -> Steps[Response | None]:
         """Send a request to the same host and port over https, to find out whether the server expects TLS.
@@ -491,7 +502,7 @@ def _final_error(
     if isinstance(error, WeaviateTimeoutError):
         error.is_total = deadline.is_over
     if attempts > 1 and deadline.total is not None:
-        seconds = deadline.total - (deadline.remaining() or 0)
+        seconds = deadline.total + (deadline.extension or 0) - (deadline.remaining() or 0)
         extend_message(error, f"The call ended after {attempts} attempts and {seconds:.1f} s.")
     extend_message(error, note)
     return error

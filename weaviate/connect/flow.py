@@ -53,7 +53,10 @@ class OneDeadline:
 
 @dataclass(frozen=True, slots=True)
 class ShortWait:
-    """A step that makes later requests raise `SlowResponseError` after `seconds` without a response. None ends that."""
+    """A step that makes later requests raise `SlowResponseError` after `seconds` without a response. None ends that.
+
+    The connection adds the latency that it has measured.
+    """
 
     seconds: float | None
 

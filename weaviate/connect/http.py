@@ -96,6 +96,10 @@ class HttpTranslation:
         """Return a transport to the same port by https that trusts every certificate. Don't send secrets over it."""
         return type(self)(replace(self._url, scheme="https"), self._network.without_verification(), keep_alive=0)
 
+    def load_certificates(self) -> None:
+        """Read the files for TLS now, so that concurrent first requests don't each read them."""
+        self._ssl_context()
+
     def _uses_httptools(self) -> bool:
         if self._proxy is not None:
             return False

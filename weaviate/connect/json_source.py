@@ -34,7 +34,7 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):
         source = _without_secrets(value)
-        response = fetch(value, Deadline(10, 60, clock() + 60, clock))
+        response = fetch(value, Deadline(10, 60, clock() + 60, clock, extension=0))
         if response.status_code != 200:
             raise ValueError(f"{argument}: {source} responded with status {response.status_code}")
         content = response.content

@@ -24,6 +24,9 @@ KEEP_ALIVE = 8.0
 Weaviate closes a connection after 10 idle seconds. The margin avoids that a request is in flight at that moment.
 """
 
+SMALL_REQUEST = 64 * 1024
+"""The size in bytes up to which a request is sent in one write. The streams watch the progress of a larger one."""
+
 _KEEP_ALIVE_FOR_READS = 120.0
 """The seconds for which an idempotent read may reuse an idle connection.
 
@@ -31,7 +34,7 @@ Load balancers keep idle connections for minutes. After a longer time, NAT gatew
 """
 
 _ACKNOWLEDGMENT_TIMEOUT = 2.0
-"""The seconds to wait for the TCP acknowledgment of a request on an old connection.
+"""The seconds to wait for the TCP acknowledgment of a request on an old connection, plus three round trips.
 
 A live peer acknowledges data after one round trip, however long the query takes.
 """
@@ -66,7 +69,8 @@ class Exchange:
 
     httpcore2 takes one fixed timeout for each phase. To enforce a total deadline, our streams ask this object for the
     remaining time before each wait. `idle_since` is the time when the previous request ended, or None on a new
-    connection.
+    connection. `round_trip` is the seconds that connecting took. `backlog` is the number of bytes of a large request
+    that were written, and are not known to have arrived.
     """
 
     def __init__(self, max_response_bytes: int) -> None:
@@ -76,6 +80,9 @@ class Exchange:
         self.is_answered = False
         self.idle_since: float | None = None
         self.socket: socket.socket | None = None
+        self.round_trip = 0.0
+        self.backlog = 0
+        self._progress_at = 0.0
         self._max_response_bytes = max_response_bytes
         self._idle_before = 0.0
 
@@ -86,9 +93,11 @@ class Exchange:
         silently dropped connection fails fast.
         """
         self.deadline, self.received, self.is_answered = deadline, 0, False
+        self.backlog = 0
         was_old, self._idle_before = self._idle_before > KEEP_ALIVE, self.idle_seconds()
         if self._idle_before > KEEP_ALIVE:
-            self._expect_acknowledgment(min(_ACKNOWLEDGMENT_TIMEOUT, (deadline.read or math.inf) / 2))
+            longest = min(_DEAD_WITHIN, deadline.read or math.inf) / 2
+            self._expect_acknowledgment(min(_ACKNOWLEDGMENT_TIMEOUT + 3 * self.round_trip, longest))
         elif was_old:
             self._expect_acknowledgment(0)
 
@@ -105,6 +114,36 @@ class Exchange:
     def idle_seconds(self) -> float:
         """Return the seconds since the previous request on this connection ended, or 0 for a new connection."""
         return 0 if self.idle_since is None else time.monotonic() - self.idle_since
+
+    def begin_upload(self) -> None:
+        """Start to watch the progress of a large request."""
+        self._progress_at = time.monotonic()
+
+    def saw_written(self, size: int) -> None:
+        """Record that the socket has taken `size` bytes of a large request."""
+        self.backlog += size
+        self._saw_progress(size)
+
+    def upload_has_advanced(self, buffered: int = 0) -> bool:
+        """Return True if more of a large request has arrived since the last call. asyncio holds `buffered` bytes."""
+        if not self.backlog or self.socket is None:
+            return False
+        before, self.backlog = self.backlog, buffered + _unacknowledged(self.socket)
+        if self.backlog >= before:
+            return False
+        self._saw_progress(before - self.backlog)
+        return True
+
+    def saw_read(self, data: bytes) -> None:
+        """Record bytes of the response. The wait for the first ones is the server's time, and no transfer."""
+        if self.is_answered:
+            self._saw_progress(len(data))
+        elif data:
+            self.is_answered, self._progress_at = True, time.monotonic()
+
+    def _saw_progress(self, size: int) -> None:
+        before, self._progress_at = self._progress_at, time.monotonic()
+        self.deadline.extend(size, self._progress_at - before)
 
     def count(self, size: int) -> bool:
         """Add `size` to the body bytes received. Return False if the total exceeds `max_response_bytes`."""
@@ -131,6 +170,19 @@ class Exchange:
         if isinstance(error, httpcore2.TimeoutException):  # only a timeout of the operating system has an errno
             return getattr(error.__cause__, "errno", None) == errno.ETIMEDOUT
         return isinstance(error, (httpcore2.NetworkError, httpcore2.RemoteProtocolError))
+
+
+def _unacknowledged(connected: socket.socket) -> int:
+    """Return the number of bytes in a socket's send buffer, which can be megabytes. 0 if the system does not tell."""
+    with suppress(OSError, ValueError):  # the socket is closed, or a sandbox lacks the call
+        if sys.platform == "linux":
+            import fcntl
+            import termios
+
+            return int.from_bytes(fcntl.ioctl(connected.fileno(), termios.TIOCOUTQ, bytes(4)), sys.byteorder)
+        if sys.platform == "darwin":
+            return connected.getsockopt(socket.SOL_SOCKET, 0x1024)  # SO_NWRITE
+    return 0
 
 
 class Pooled(Protocol):

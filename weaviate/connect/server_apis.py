@@ -55,6 +55,7 @@ class ServerApis:
         self.is_local_mode = False  # in this process or over HTTP. It has none of the faults of a real server
         self.only_forwards = False  # the transport is known to pass on every request
         self.has_seen_server = False  # the first response had headers that mocks leave out
+        self.latency = 0.0  # the seconds that a trivial request took at the start, usually with connecting
         self.message_tables = INSTALLED
         self.rest_package = ""  # the name of the user's generated REST package, which may know newer settings
         self.prefers_messages = True

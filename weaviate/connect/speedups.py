@@ -217,7 +217,11 @@ class _Parser:
         if status < 200 or not has_end:
             raise _StopParsing
         self.status, self.keeps_alive = status, self._httptools.should_keep_alive()
-        self.is_complete = self.skips_body
+        if self.skips_body:
+            self.is_complete = True
+            # httptools does not know the method. Without a length, it expects a body that ends with the connection.
+            closes = any(name == b"connection" and b"close" in value.lower() for name, value in self.headers)
+            self.keeps_alive |= self._httptools.get_http_version() == "1.1" and not closes
 
     def on_message_complete(self) -> None:
         self.is_complete = True

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import Pause, Together
 from weaviate.connect.header_functions import CredentialsUnavailableError
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.transport import Request, Timeouts, connection_error
@@ -19,7 +20,7 @@ from weaviate.util import is_weaviate_domain
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
 
     from weaviate.auth import OidcAuth
     from weaviate.connect.authentication import ClientAuth
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
     from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.retry import Outcome
+    from weaviate.connect.transport import Response
 
 
 def _get(path: str, *, repeatable: bool) -> Request:
@@ -41,7 +43,6 @@ META = _get("/meta", repeatable=True)
 LOCAL_MODE_HEADER = "x-weaviate-local-mode"
 """Local mode adds this header to its response to `META`."""
 
-_POLL_TIMEOUTS = Timeouts(0.5, 0.5, 0.5)
 _POLL_INTERVAL = 1.0
 
 
@@ -53,12 +54,15 @@ def start(
     `period` is the seconds to wait, or None to skip the wait. `transports` returns a factory of transports to identity
     providers. It is only called for a login.
     """
+    known: dict[Request, Response] = {}
     if period is not None:
-        yield from wait_until_ready(connection, period)
+        is_concurrent = yield from connection.prepare_concurrent_start()
+        known = yield from wait_until_ready(connection, period, _requests_before_login(auth) if is_concurrent else ())
     try:
         if auth.may_need_login:
-            yield from _log_in(connection, auth.login, transports)
-        response = yield from connection.request(META)
+            response = known.get(OPENID) or (yield from _timed(connection, OPENID))
+            yield from _log_in(connection, response, auth.login, transports)
+        response = known.get(META) or (yield from _timed(connection, META))
     except WeaviateConnectionError as error:
         if problem := (yield from _lasting_problem(connection, error)):
             raise type(error)(problem) from None
@@ -77,33 +81,73 @@ def start(
         )
 
 
-def wait_until_ready(connection: BaseConnection, period: int) -> Steps[None]:
+def _requests_before_login(auth: ClientAuth) -> tuple[Request, ...]:
+    if auth.login is not None:
+        return (OPENID,)
+    return (OPENID, META) if auth.may_need_login else (META,)
+
+
+def wait_until_ready(
+    connection: BaseConnection, period: int, others: Sequence[Request] = ()
+) -> Steps[dict[Request, Response]]:
     """Ask once a second whether the server is ready. Raises `WeaviateStartUpError` after `period` seconds.
 
     Raises it at once if waiting can't help, because the URL is wrong or the certificate is not trusted.
+    `others` go out together with the first probe. The result has the answers to them, if that probe succeeded.
     """
-    poll = connection.with_options(timeouts=_POLL_TIMEOUTS)
-    reason = ""
+    poll = connection.with_options(timeouts=_probe_timeouts(connection.timeouts, period))
+    end, reason = connection.clock() + period, ""
     for attempt in range(period + 1):
-        if attempt:
-            yield Pause(_POLL_INTERVAL)
+        answers: list[Outcome] = []
         outcome: Outcome
-        try:
-            outcome = yield from poll.request(READY)
-        except CredentialsUnavailableError:  # the server is not to blame
-            raise
-        except WeaviateConnectionError as error:
-            outcome, reason = error.with_traceback(None), str(error)
+        if others and not attempt:
+            outcome, *answers = yield Together([_probe(poll, each) for each in (READY, *others)], len(others) + 1)
         else:
-            if 200 <= outcome.status_code < 300:
-                return
+            outcome = yield from _probe(poll, READY)
+        if isinstance(outcome, WeaviateConnectionError):
+            reason = str(outcome)
+        elif 200 <= outcome.status_code < 300:
+            return {
+                request: answer
+                for request, answer in zip(others, answers, strict=False)
+                if not isinstance(answer, WeaviateConnectionError) and answer.status_code in {200, 404}
+            }
+        else:
             reason = f"status {outcome.status_code}. {redirect_advice(outcome)}".rstrip(". ")
         if problem := (yield from _lasting_problem(poll, outcome)):
             raise WeaviateStartUpError(problem)
+        if attempt == period or (left := end - connection.clock()) <= 0:
+            break
+        yield Pause(min(_POLL_INTERVAL, left))
     raise WeaviateStartUpError(
         f"Weaviate at {connection.url} did not become ready in {period} s: {reason}. Check that it is running and that "
         "the URL is right. startup_period sets how long to wait, None does not wait."
     )
+
+
+def _probe_timeouts(given: Timeouts, period: int) -> Timeouts:
+    """Limit each step of a probe to about half the period, so that a lost probe leaves time for another one."""
+    seconds = (period + _POLL_INTERVAL) / 2
+    return Timeouts(min(given.connect, seconds), min(given.read, seconds), given.total)
+
+
+def _probe(connection: BaseConnection, request: Request) -> Steps[Outcome]:
+    """Send a request without retries, and return its response or its error."""
+    try:
+        return (yield from _timed(connection, replace(request, repeatable=False)))
+    except CredentialsUnavailableError:  # the server is not to blame
+        raise
+    except WeaviateConnectionError as error:
+        return error.with_traceback(None)
+
+
+def _timed(connection: BaseConnection, request: Request) -> Steps[Response]:
+    """Send a request. The first one that is answered without a retry gives the latency of the connection."""
+    started = connection.clock()
+    response = yield from connection.request(request)
+    if response.attempts == 1 and response.status_code < 500 and not connection.apis.latency:
+        connection.apis.latency = connection.clock() - started
+    return response
 
 
 def _lasting_problem(connection: BaseConnection, outcome: Outcome) -> Steps[str]:
@@ -126,14 +170,16 @@ def _lasting_problem(connection: BaseConnection, outcome: Outcome) -> Steps[str]
 
 
 def _log_in(
-    connection: BaseConnection, credentials: OidcAuth | None, transports: Callable[[], TransportFactory]
+    connection: BaseConnection,
+    response: Response,
+    credentials: OidcAuth | None,
+    transports: Callable[[], TransportFactory],
 ) -> Steps[None]:
-    """Ask the server for its OpenID Connect configuration, and log in with it.
+    """Log in with the OpenID Connect configuration in the server's `response`.
 
     If the server returns no configuration, the client continues without a login, as in v3. If the server returns one
     and `credentials` is None, raise `AuthenticationFailedException`.
     """
-    response = yield from connection.request(OPENID)
     if response.status_code == 404 and credentials is not None:
         Warnings.auth_with_anon_weaviate()
     elif response.status_code in {429, 502, 503, 504} and credentials is not None:

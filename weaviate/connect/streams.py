@@ -5,24 +5,25 @@ from __future__ import annotations
 import math
 import ssl
 import time
-from contextlib import suppress
 from ssl import SSLContext
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import httpcore2
 
+from weaviate.connect.pool import SMALL_REQUEST
 from weaviate.connect.transport import LARGE_BODY, WAKE_SECONDS
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from socket import socket
 
     from weaviate.connect.pool import Exchange
 
-_SMALL_REQUEST = 64 * 1024
-"""The size in bytes up to which the headers and the body of a request are sent in one write."""
+T = TypeVar("T")
+ArgumentT = TypeVar("ArgumentT")
 
 _SLICE = 1024 * 1024
-"""The size in bytes of the slices in which a large body is sent. The deadline is checked before each slice."""
+"""The size in bytes of the slices in which a large body is sent."""
 
 _LARGE_READ = 256 * 1024
 """The size in bytes of each read from a large body. Large reads reduce httpcore2's overhead per chunk."""
@@ -37,7 +38,9 @@ class Backend(httpcore2.SyncBackend):
 
     def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _Stream:
         """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
+        started = time.monotonic()
         self.stream = _Stream(super().connect_tcp(host, port, self.exchange.connect_timeout()), self.exchange)
+        self.exchange.round_trip = time.monotonic() - started
         return self.stream
 
     def close(self) -> None:
@@ -46,11 +49,8 @@ class Backend(httpcore2.SyncBackend):
             self.stream.close()
 
 
-def _pieces(buffers: list[bytes]) -> list[Any]:
-    """Return a small request in one piece, and a large one in slices."""
-    if sum(map(len, buffers)) <= _SMALL_REQUEST:
-        return [b"".join(buffers)]
-    return [memoryview(buffer)[start : start + _SLICE] for buffer in buffers for start in range(0, len(buffer), _SLICE)]
+def _slices(buffers: list[bytes], size: int) -> list[memoryview]:
+    return [memoryview(buffer)[start : start + size] for buffer in buffers for start in range(0, len(buffer), size)]
 
 
 class _SocketIo(httpcore2.NetworkStream):
@@ -67,11 +67,14 @@ class _SocketIo(httpcore2.NetworkStream):
             raise (httpcore2.ReadTimeout if isinstance(error, TimeoutError) else httpcore2.ReadError)(error) from error
 
     def write(self, buffer: bytes, timeout: float | None = None) -> None:
-        rest = memoryview(buffer)
+        while buffer:  # `sendall` would have one timeout for all waits
+            buffer = buffer[self.write_some(buffer, timeout) :]
+
+    def write_some(self, buffer: bytes | memoryview, timeout: float | None) -> int:
+        """Write the beginning of a buffer, and return its size. After a timeout, the call can be repeated."""
         try:
             self._socket.settimeout(timeout)
-            while rest:  # `sendall` would have one timeout for all waits
-                rest = rest[self._socket.send(rest) :]
+            return self._socket.send(buffer)
         except OSError as error:
             raise (httpcore2.WriteTimeout if isinstance(error, TimeoutError) else httpcore2.WriteError)(
                 error
@@ -97,24 +100,49 @@ class _Stream(httpcore2.NetworkStream):
         exchange = self._exchange
         if unsent := exchange.unsent:
             exchange.unsent = []
-            with suppress(httpcore2.WriteError):  # the server may have answered before it closed the connection
-                for part in _pieces(unsent):
-                    self._io.write(part, exchange.read_timeout())
-        data = self._receive(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
-        exchange.is_answered |= bool(data)
+            try:
+                if sum(map(len, unsent)) <= SMALL_REQUEST:
+                    self._io.write(b"".join(unsent), exchange.read_timeout())
+                else:
+                    self._upload(unsent)
+            except httpcore2.WriteError:
+                pass  # the server may have answered before it closed the connection
+        data = self._wait_for(self._io.read, _LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
+        exchange.saw_read(data)
         return data
 
-    def _receive(self, max_bytes: int) -> bytes:
-        left = self._exchange.read_timeout()
-        end = math.inf if left is None else time.monotonic() + left
-        while left is None or left > 2 * WAKE_SECONDS:
+    def _upload(self, buffers: list[bytes]) -> None:
+        exchange = self._exchange
+        exchange.begin_upload()
+        if not isinstance(self._io, _SocketIo):  # httpcore2 can't repeat a write after a timeout
+            for part in _slices(buffers, SMALL_REQUEST):
+                self._io.write(bytes(part), exchange.read_timeout())
+                exchange.saw_written(len(part))
+            return
+        # With TLS, a write may not return before the whole slice is sent.
+        for part in _slices(buffers, SMALL_REQUEST if isinstance(exchange.socket, ssl.SSLSocket) else _SLICE):
+            rest = part
+            while rest:
+                size = self._wait_for(self._io.write_some, rest)
+                exchange.saw_written(size)
+                rest = rest[size:]
+
+    def _wait_for(self, transfer: Callable[[ArgumentT, float], T], argument: ArgumentT) -> T:
+        """Read or write in short waits. The read timeout starts again whenever more of the request has arrived."""
+        left = self._exchange.read_timeout() or math.inf
+        end = time.monotonic() + left
+        while True:
+            is_last = left <= 2 * WAKE_SECONDS
             try:
-                return self._io.read(max_bytes, WAKE_SECONDS)
-            except (httpcore2.ReadTimeout, httpcore2.ReadError) as error:
+                return transfer(argument, left if is_last else WAKE_SECONDS)
+            except (httpcore2.TimeoutException, httpcore2.NetworkError) as error:
                 if not is_end_of_wait(error.__cause__):
                     raise
+                if self._exchange.upload_has_advanced():
+                    end = time.monotonic() + (self._exchange.read_timeout() or math.inf)
+                elif is_last:
+                    raise
             left = max(end - time.monotonic(), 0.001)  # 0 would make the socket non-blocking
-        return self._io.read(max_bytes, left)
 
     def close(self) -> None:
         self._stream.close()

@@ -36,6 +36,9 @@ Python handles Ctrl-C only after a wait ends if the signal arrived just before t
 
 _TIMER_SECONDS = 0.02
 
+_SLOWEST_TRANSFER = 1000
+"""The bytes a second that count as steady progress. A server that drips a response can't hold a call forever."""
+
 _MAX_TIMEOUT = 10**9
 """The largest allowed timeout in seconds. Operating systems reject much longer timeouts."""
 
@@ -94,6 +97,7 @@ class Deadline:
     """The timeouts of a request: seconds for connecting, seconds for each read, and the time when everything must end.
 
     `at` is a time of `clock`, `total` seconds after the start. None means no limit.
+    `extension` is the seconds by which transfers have moved `at` since. It is None for a hard deadline.
     """
 
     connect: float | None = None
@@ -101,6 +105,15 @@ class Deadline:
     at: float | None = None
     clock: Callable[[], float] = field(default=time.monotonic, repr=False)
     total: float | None = field(default=None, compare=False)
+    extension: float | None = field(default=None, compare=False, repr=False)
+
+    def extend(self, size: int, seconds: float) -> None:
+        """Give back the `seconds` in which `size` bytes were sent or received, unless the deadline is hard."""
+        if self.at is not None and self.extension is not None:
+            seconds = min(seconds, size / _SLOWEST_TRANSFER)
+            # In place, because the later requests of a call share this object.
+            object.__setattr__(self, "at", self.at + seconds)
+            object.__setattr__(self, "extension", self.extension + seconds)
 
     @property
     def is_over(self) -> bool:
@@ -146,7 +159,10 @@ def short_waits(seconds: float | None) -> Iterator[float | None]:
 
 @dataclass(frozen=True, slots=True)
 class Timeouts:
-    """The timeouts of a client in seconds. `total` is for a call with its retries, by default 3 times `read`."""
+    """The timeouts of a client in seconds.
+
+    `total` is a hard limit for a call with its retries. None means 3 times `read`, plus the time of transfers.
+    """
 
     connect: float
     read: float
@@ -165,8 +181,8 @@ class Timeouts:
 
     def deadline(self, clock: Callable[[], float]) -> Deadline:
         """Return the deadline of a call that starts now."""
-        total = 3 * self.read if self.total is None else self.total
-        return Deadline(self.connect, self.read, clock() + total, clock, total)
+        total, extension = (3 * self.read, 0.0) if self.total is None else (self.total, None)
+        return Deadline(self.connect, self.read, clock() + total, clock, total, extension)
 
 
 @runtime_checkable

@@ -235,15 +235,28 @@ def test_a_body_without_a_length_ends_with_the_connection(serve, version):
     assert [transport.send(POST, SOON).content for _ in range(2)] == [bytes(200_000)] * 2
 
 
-@pytest.mark.parametrize(("method", "status"), [("HEAD", 200), ("HEAD", 204), ("GET", 204), ("GET", 304)])
+@pytest.mark.parametrize(
+    ("method", "status"), [("HEAD", 200), ("HEAD", 404), ("HEAD", 204), ("GET", 204), ("GET", 304)]
+)
 @pytest.mark.parametrize("header", [b"x: y", b"content-length: 7", b"transfer-encoding: chunked"])
 def test_no_body_is_awaited_where_http_has_none(serve, method, status, header):
-    transport, _ = serve(raw(b"HTTP/1.1 %d X\r\n%b\r\n\r\n" % (status, header), keep=True), respond(b"[1]"))
+    transport, server = serve(raw(b"HTTP/1.1 %d X\r\n%b\r\n\r\n" % (status, header), keep=True), respond(b"[1]"))
 
     response = transport.send(Request(method, "/v1/x"), SOON)
 
     assert (response.status_code, response.content) == (status, b"")
     assert transport.send(POST, SOON).json() == [1]
+    assert server.connections == 1
+
+
+@pytest.mark.parametrize("head", [b"HTTP/1.0 404 X", b"HTTP/1.1 404 X\r\nConnection: Close"])
+def test_the_response_to_head_can_end_its_connection(serve, head):
+    transport, server = serve(raw(head + b"\r\n\r\n", keep=True))
+
+    for _ in range(2):
+        transport.send(Request("HEAD", "/v1/x"), SOON)
+
+    assert server.connections == 2
 
 
 def test_a_body_after_the_response_to_head_is_not_taken_for_the_next_response(serve):

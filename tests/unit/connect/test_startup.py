@@ -8,7 +8,7 @@ import pytest
 import weaviate
 from tests.support.loopback import Loopback, server_context
 from tests.support.stand_ins import META, URL, Clock, ScriptedTransport, answer, connection_over
-from weaviate.connect import Deadline, startup
+from weaviate.connect import startup
 from weaviate.connect.connection import check_startup_period
 from weaviate.connect.startup import READY
 from weaviate.exceptions import (
@@ -140,12 +140,26 @@ def test_a_server_is_asked_each_second_until_it_is_ready(clock):
     assert all(("x", "y") in request.headers for request in transport.requests)
 
 
-def test_every_question_is_bounded_in_time():
-    clock = Clock(100)
+@pytest.mark.parametrize(("period", "timeouts"), [(1, (1, 1)), (5, (2, 3)), (60, (2, 5))])
+def test_each_step_of_a_probe_has_the_user_s_timeout_or_about_half_the_period(period, timeouts, clock):
+    transport = wait([answer(503), answer(200)], period, clock)
 
-    transport = wait([answer(503), answer(200)], 5, clock)
+    assert [(each.connect, each.read) for each in transport.deadlines] == [timeouts] * 2
 
-    assert transport.deadlines == [Deadline(0.5, 0.5, 100.5, clock), Deadline(0.5, 0.5, 101.5, clock)]
+
+@pytest.mark.parametrize(("period", "seconds"), [(1, 1), (2, 3.5), (5, 7), (60, 65)])
+def test_a_silent_server_is_given_up_soon_after_the_period(period, seconds):
+    clock = Clock(0)
+
+    def stay_silent(_request):
+        clock.sleep(transport.deadlines[-1].connect)
+        raise WeaviateTimeoutError("no connection")
+
+    transport = ScriptedTransport([stay_silent])
+    with pytest.raises(WeaviateStartUpError, match="no connection"):
+        connection_over(transport, clock=clock, timeout=(10, 60)).wait_for_weaviate(period)
+
+    assert clock.now == seconds
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,177 @@
+"""A distant server and a thin link: connecting, and transfers that outlast the timeouts."""
+
+import asyncio
+import socket
+import sys
+import threading
+import time
+from contextlib import ExitStack, closing
+
+import pytest
+
+import weaviate
+from tests.support.loopback import Loopback, drip, respond, server_context, silence
+from tests.support.relay import AUTHORITY, Relay
+from weaviate.connect import Request
+from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.network import Network
+from weaviate.connect.transport import Timeouts
+from weaviate.exceptions import WeaviateTimeoutError
+
+pytestmark = pytest.mark.usefixtures("runner")
+
+KEY = weaviate.AuthApiKey("key")
+BODY = bytes(range(256)) * 8000
+BITS_A_SECOND = len(BODY) * 8 / 7
+"""A link on which `BODY` takes 7 seconds: longer than the total timeout that goes with a read timeout of 2."""
+
+
+def like_weaviate(exchange):
+    return respond(b'{"version": "1.39.0"}', 404 if "openid" in exchange.line else 200)(exchange)
+
+
+def blocking_client(url, *arguments, **options):
+    weaviate.Client(url, *arguments, verify=AUTHORITY, **options).close()
+
+
+def asyncio_client(url, *arguments, **options):
+    async def connect():
+        async with weaviate.AsyncClient(url, *arguments, verify=AUTHORITY, **options):
+            pass
+
+    asyncio.run(connect())
+
+
+sees_send_buffers = pytest.mark.skipif(
+    sys.platform == "win32", reason="Windows does not tell what a socket has yet to send"
+)
+both_clients = pytest.mark.parametrize("connect", [blocking_client, asyncio_client])
+
+
+def paths(server):
+    return [exchange.line.split()[1].rpartition("/")[2] for exchange in server.exchanges]
+
+
+@both_clients
+@pytest.mark.parametrize("round_trip", [0.2, pytest.param(0.7, marks=pytest.mark.stress)])
+def test_a_default_client_connects_to_a_distant_server(connect, round_trip):
+    with Loopback(like_weaviate) as server, Relay(server.url, round_trip=round_trip, tls=True) as relay:
+        connect(relay.url, KEY)
+
+    assert sorted(paths(server)) == ["meta", "ready"]
+
+
+@both_clients
+@pytest.mark.parametrize(
+    ("key", "asked"), [(KEY, ["meta", "ready"]), (None, ["meta", "openid-configuration", "ready"])]
+)
+def test_with_tls_the_first_requests_share_one_round_trip(connect, key, asked):
+    all_have_arrived = threading.Barrier(len(asked), timeout=20)
+
+    def answer(exchange):
+        all_have_arrived.wait()
+        return like_weaviate(exchange)
+
+    with Loopback(answer, tls=server_context()) as server:
+        connect(server.url, key)
+
+    assert sorted(paths(server)) == asked
+
+
+@both_clients
+@pytest.mark.parametrize("failing", ["meta", pytest.param("ready", marks=pytest.mark.stress)])
+def test_the_version_is_read_again_if_one_of_the_first_requests_fails(connect, failing):
+    def fail_once(exchange):
+        return (respond(status=503) if failing in exchange.line else like_weaviate)(exchange)
+
+    with Loopback(fail_once, fail_once, like_weaviate, tls=server_context()) as server:
+        connect(server.url, KEY)
+
+    assert paths(server).count("meta") == 2
+
+
+@both_clients
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has 127.0.0.2, and is silent if a backlog is full")
+@pytest.mark.parametrize("first", ["refuses", pytest.param("is silent", marks=pytest.mark.stress)])
+def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
+    resolve = socket.getaddrinfo
+
+    def two_addresses(_host, *rest, **options):
+        return resolve("127.0.0.2", *rest, **options) + resolve("127.0.0.1", *rest, **options)
+
+    with Loopback(like_weaviate) as server, ExitStack() as sockets, monkeypatch.context() as patch:
+        if first == "is silent":
+            sockets.enter_context(socket.create_server(("127.0.0.2", server.port), backlog=0))
+            sockets.enter_context(socket.create_connection(("127.0.0.2", server.port)))
+        patch.setattr(socket, "getaddrinfo", two_addresses)
+
+        connect(f"http://weaviate.test:{server.port}", KEY)
+
+    assert paths(server) == ["ready", "meta"]
+
+
+def send(kind, url, content, timeouts):
+    with closing(kind(ServerUrl.parse(url), Network(verify=AUTHORITY))) as transport:
+        return transport.send(Request("POST", "/v1/x", content=content), timeouts.deadline(time.monotonic))
+
+
+@pytest.mark.stress
+@sees_send_buffers
+@pytest.mark.parametrize("tls", [False, True], ids=["http", "https"])
+def test_a_steady_upload_outlasts_the_read_timeout_and_the_default_total(kind, tls):
+    with Loopback() as server, Relay(server.url, up=BITS_A_SECOND, tls=tls) as relay:
+        send(kind, relay.url, BODY, Timeouts(10, 2))
+
+    assert [exchange.body for exchange in server.exchanges] == [BODY]
+
+
+@pytest.mark.stress
+@sees_send_buffers
+def test_an_upload_that_waits_in_the_buffer_of_the_system_makes_progress_too(kind):
+    def read_slowly(exchange):
+        left = len(BODY) - len(exchange.body)
+        while left and (data := exchange.socket.recv(20_000)):
+            left -= len(data)
+            time.sleep(0.04)
+        return respond()(exchange)
+
+    with Loopback(read_slowly, early=True) as server:
+        assert send(kind, server.url, BODY, Timeouts(10, 2)).status_code == 200
+
+
+@pytest.mark.stress
+def test_a_steady_download_outlasts_the_default_total(kind):
+    with Loopback(respond(BODY)) as server, Relay(server.url, down=BITS_A_SECOND, tls=True) as relay:
+        assert send(kind, relay.url, b"", Timeouts(10, 2)).content == BODY
+
+
+@pytest.mark.parametrize("direction", ["up", "down"])
+def test_a_total_timeout_of_the_user_ends_a_steady_transfer(kind, direction):
+    with (
+        Loopback(respond(BODY)) as server,
+        Relay(server.url, **{direction: BITS_A_SECOND}) as relay,
+        pytest.raises(WeaviateTimeoutError, match="the total timeout of 0.3 s"),
+    ):
+        send(kind, relay.url, BODY, Timeouts(10, 10, total=0.3))
+
+
+def test_a_dripping_response_is_no_steady_transfer(kind):
+    dripping = drip(b"HTTP/1.1 200 X\r\ncontent-length: 500\r\n\r\n" + bytes(500), pause=0.02)
+
+    with Loopback(dripping) as server, pytest.raises(WeaviateTimeoutError):
+        send(kind, server.url, b"", Timeouts(10, 0.15))
+
+
+@pytest.mark.parametrize("behaviour", [silence, lambda exchange: exchange.stopped.wait()], ids=["read", "not read"])
+def test_the_read_timeout_ends_an_upload_without_progress(kind, behaviour):
+    with Loopback(behaviour, early=True, tls=server_context()) as server, pytest.raises(WeaviateTimeoutError) as caught:
+        send(kind, server.url, BODY * 4, Timeouts(10, 0.1, total=60))
+
+    assert "total" not in str(caught.value)
+
+
+def test_a_large_request_arrives_whole_over_tls(kind, parser):
+    with Loopback(tls=server_context()) as server:
+        send(kind, server.url, BODY * 3, Timeouts(20, 20))
+
+    assert server.exchanges[0].body == BODY * 3
