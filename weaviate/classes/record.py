@@ -29,7 +29,7 @@ from weaviate._core.arguments import get_valid_uuid, property_name_of, with_list
 from weaviate._core.definitions import omit, section
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.required import is_or_has_required, read_error, removal_error
-from weaviate.classes.web_json import core_schema, json_schema, to_json
+from weaviate.classes.web_json import core_schema, json_schema, own_serializer, to_json
 from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:
@@ -250,6 +250,11 @@ class Record(metaclass=RecordType):
         def __dict__(self) -> JsonObject:
             """The object as JSON, for FastAPI's `jsonable_encoder`, which calls `vars`."""
             return to_json(self)
+
+        @property
+        def __pydantic_serializer__(self) -> Any:
+            """The serializer that pydantic asks a value for if no annotation declares its type."""
+            return own_serializer()
 
     def __eq__(self, other: object) -> bool:
         if type(self) is not type(other):

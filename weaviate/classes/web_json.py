@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from copy import deepcopy
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import with_lists
@@ -45,11 +46,28 @@ def core_schema(kind: type) -> Any:
     """Return a pydantic core schema that accepts instances of a typed class and serializes them with `to_json`."""
     from pydantic_core import core_schema
 
+    return core_schema.is_instance_schema(kind, serialization=_json_serialization())
+
+
+@cache
+def own_serializer() -> Any:
+    """Return the serializer for typed objects that no annotation declares: inside `Any`, or as the result of a tool."""
+    try:
+        from pydantic_core import SchemaSerializer, core_schema
+    except ImportError:
+        raise AttributeError("__pydantic_serializer__ needs pydantic") from None
+    # Outside JSON, `unchanged` returns the object. A plain `any_schema` would call this serializer again, without end.
+    unchanged = core_schema.any_schema(serialization=core_schema.to_string_ser_schema(when_used="json"))
+    return SchemaSerializer(core_schema.nullable_schema(unchanged, serialization=_json_serialization()))
+
+
+def _json_serialization() -> Any:
+    from pydantic_core import core_schema
+
     # A plain serializer would ignore `include` and `exclude`, and with them FastAPI's `response_model_exclude`.
-    serializer = core_schema.wrap_serializer_function_ser_schema(
+    return core_schema.wrap_serializer_function_ser_schema(
         _serialize, schema=core_schema.any_schema(), when_used="json"
     )
-    return core_schema.is_instance_schema(kind, serialization=serializer)
 
 
 def _serialize(record: Any, serialize_dict: Callable[[JsonObject], Any]) -> Any:

@@ -3,11 +3,14 @@
 import dataclasses
 import datetime
 import decimal
+import json
 import uuid
+from typing import Any
 
 import attrs
 import pytest
 from pydantic import BaseModel, Field, HttpUrl, TypeAdapter, create_model
+from pydantic_core import to_json
 
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
@@ -199,6 +202,15 @@ def test_typed_objects_are_json_for_pydantic_and_fastapi(client):
     expected = [{"word_count": 3, "cover": "/w==", "in_category": [{"name": "sea"}], "additional": {"id": UUID}}]
     assert encoders.jsonable_encoder(articles) == expected
     assert TypeAdapter(list[Article]).dump_python(articles, mode="json") == expected
+    assert TypeAdapter(Any).dump_python({"hits": articles}, mode="json") == {"hits": expected}
+    assert json.loads(to_json(articles, fallback=str)) == expected  # how an MCP server writes the text of a result
+
+
+@pytest.mark.parametrize("annotation", [Article, Any])
+def test_a_typed_object_stays_an_object_in_a_dump_that_is_not_json(annotation):
+    article = Article(title="Tides")
+
+    assert TypeAdapter(annotation).dump_python(article) is article
 
 
 def test_pydantic_leaves_out_the_excluded_properties_of_a_typed_object():
