@@ -113,6 +113,11 @@ class Warnings:
     unknown_query_keys = _Warning(
         UserWarning, 'Unknown keys are left out of the query. Config(validation="schema") makes them an error: {}'
     )
+    operands_ignored = _Warning(
+        UserWarning,
+        '{}.operands is ignored, because {} compares one value. To combine filters, use {{"operator": "And", '
+        '"operands": [...]}}.',
+    )
     unknown_property = _Warning(
         UserWarning,
         "{} The server adds it to the class for good, unless auto-schema is off: correct the name, or leave the field "

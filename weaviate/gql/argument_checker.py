@@ -336,7 +336,7 @@ class ArgumentChecker:
 
         def check(value: Any, path: str) -> ValueNode:
             type_ = scalar
-            if list_ is not None and _is_list(value):
+            if list_ is not None and is_list_like(value):
                 type_ = list_
             elif map_ is not None and isinstance(value, Mapping):
                 type_ = map_
@@ -458,7 +458,8 @@ def checked_mapping(value: Any, path: str) -> Mapping[str, Any]:
     return cast("Mapping[str, Any]", value)
 
 
-def _is_list(value: Any) -> bool:
+def is_list_like(value: Any) -> bool:
+    """Return True for a list, a tuple, and an array that is not a scalar."""
     return isinstance(value, (list, tuple)) or (hasattr(value, "tolist") and getattr(value, "shape", None) != ())
 
 

@@ -17,6 +17,7 @@ from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
     from_text,
+    is_list_like,
     json_value,
     unknown_key,
     wrong_type,
@@ -109,6 +110,8 @@ def _entries(
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/filterext/parse.go#L80-L99
     if operator.value in COMBINING_OPERATORS:
         raise QueryValueError(f"{path}.operator is {operator.value}: give operands instead of path")
+    if given.get("operands"):
+        Warnings.operands_ignored(path, operator.value)
     steps = checker.check("[String]")(given["path"], f"{path}.path")
     key, value = _value(given, operator, checker, path)
     if operator.value.startswith("Contains") and isinstance(value, ListValueNode) and not value.values:
@@ -158,6 +161,8 @@ def _value(
         value = bool(value)
     if key != server_key and not (isinstance(value, (list, tuple)) or hasattr(value, "tolist")):
         raise wrong_type(value, "a list", f"{path}.{key}")
+    if server_key == "valueNumber" and is_list_like(value) and len(value) == 0:
+        return server_key, list_node([])  # the checker takes a list of numbers for a vector, which can't be empty
     if _has_escaped_quote(value):
         Warnings.quotes_escaped(f"{path}.{key}")
     type_ = checker.tables.INPUTS["Where"].get(server_key)

@@ -2,8 +2,10 @@
 
 import copy
 
+import numpy as np
 import pytest
 
+import weaviate
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.where import rest_where
@@ -148,3 +150,26 @@ def test_filters_in_the_rest_api(content, body):
 def test_wrong_values_are_refused_in_the_rest_api_too():
     with pytest.raises(QueryTypeError, match=r"where\.valueInt must be int"):
         rest_where({"path": ["n"], "operator": "Equal", "valueInt": "one"})
+
+
+@pytest.mark.parametrize("empty", [[], (), np.array([])], ids=["list", "tuple", "array"])
+@pytest.mark.parametrize("key", ["valueNumber", "valueNumberArray"])
+def test_an_empty_list_of_numbers_is_treated_like_other_empty_lists(key, empty):
+    client = weaviate.Client(":memory:")
+    client.data_object.create({"price": 1.5}, "Offer")
+    where = {"path": ["price"], "operator": "ContainsAny", key: empty}
+
+    assert client.query.get("Offer", ["price"]).with_where(where).do() == {"data": {"Get": {"Offer": []}}}
+    assert client.batch.delete_objects("Offer", where)["results"]["matches"] == 0
+    with pytest.raises(ValueError, match="would match every object"):
+        client.batch.delete_objects("Offer", where | {"operator": "ContainsNone"})
+
+
+def test_operands_beside_a_comparison_are_ignored_with_a_warning():
+    cheap = {"path": ["price"], "operator": "LessThan", "valueNumber": 2}
+    query = weaviate.Client(":memory:").query.get("Offer", ["price"])
+
+    with pytest.warns(UserWarning, match='where.operands is ignored.*"operator": "And"'):
+        query.with_where(cheap | {"operands": [cheap]})
+
+    assert "operands" not in query.build()
