@@ -41,8 +41,15 @@ _NAME_OF_V4 = (
     "Version 4 is imported as weaviate, unless the program calls install_as_weaviate(), or the environment is "
     "switched: see `weaviate-typed switch status`."
 )
-V4_NAME = (
-    "{} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
-    "weaviate.Client('http://localhost:8080'). " + (_NAME_OF_V4 if BESIDE else KEEP_BOTH)
-)
+
+
+def version_4_message(name: str, replacement: str) -> str:
+    """Return the error message for a name that only weaviate-client 4 has."""
+    return (
+        f"{name} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
+        f"{replacement}. {_NAME_OF_V4 if BESIDE else KEEP_BOTH}"
+    )
+
+
+V4_NAME = version_4_message("{}", "weaviate.Client('http://localhost:8080')")
 """The error message for a program that imports a name which only weaviate-client 4 has."""

@@ -128,6 +128,28 @@ def test_names_of_the_v4_client_are_no_attributes():
     assert not hasattr(weaviate, "connect_to_local")
 
 
+@pytest.mark.parametrize("kind", [weaviate.Client, weaviate.AsyncClient])
+@pytest.mark.parametrize(
+    ("path", "advice"),
+    [
+        ("client.collections", "client.schema"),
+        ("client.graphql_raw_query", "client.query.raw"),
+        ("batch.add_object", "batch.add_data_object"),
+        ("batch.fixed_size", "batch.configure"),
+    ],
+)
+def test_an_attribute_of_the_v4_client_is_missing_and_its_error_names_the_replacement(kind, path, advice):
+    client = kind(":memory:")
+    owner = client.batch if path.startswith("batch") else client
+    name = path.partition(".")[2]
+
+    with pytest.raises(AttributeError, match=f"{path} is part of weaviate-client 4.*use {advice}"):
+        getattr(owner, name)
+    with pytest.raises(AttributeError, match="object has no attribute 'other'"):
+        _ = owner.other
+    assert name not in dir(owner)
+
+
 LAZY_PACKAGES = [
     ".".join(file.relative_to(Path(weaviate.__file__).parents[1]).parts[:-1])
     for file in sorted(Path(weaviate.__file__).parent.rglob("__init__.py"))

@@ -7,12 +7,13 @@ text.
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.error_causes import LACK_OF_RESOURCES, TENANT_NOT_ACTIVE, TENANT_NOT_FOUND
+from weaviate.version import version_4_message
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Callable, Iterable
 
     from weaviate.types import JsonObject
 
@@ -147,3 +148,17 @@ def did_you_mean(word: str, known: Iterable[str]) -> str:
 
     close = difflib.get_close_matches(word, list(known), n=1)
     return f", did you mean {close[0]!r}?" if close else ""
+
+
+def version_4_hints(owner: str, **replacements: str) -> Callable[[object, str], Any]:
+    """Return a `__getattr__` whose error says what to use in place of an attribute of weaviate-client 4.
+
+    The attributes stay missing for `hasattr` and `dir`, by which libraries tell the versions apart.
+    """
+
+    def missing_attribute(self: object, name: str) -> Any:
+        if name in replacements:
+            raise AttributeError(version_4_message(f"{owner}.{name}", replacements[name]))
+        return object.__getattribute__(self, name)
+
+    return missing_attribute

@@ -40,6 +40,11 @@ class FailedItem:
     line: int | None = None
 
     @property
+    def message(self) -> str:
+        """The same text as `reason`, under the name that weaviate-client 4 uses."""
+        return self.reason
+
+    @property
     def item(self) -> JsonObject:
         """The item as it was added, in the form of the batch endpoint. Vectors may have the precision of the server."""
         return self.payload if isinstance(self.payload, dict) else item_of(self.payload, self.kind)

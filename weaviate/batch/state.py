@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
 
 from weaviate._core.arguments import consistency_value
+from weaviate._core.hints import version_4_hints
 from weaviate.batch.blocks import Blocks
 
 if TYPE_CHECKING:
@@ -33,6 +34,15 @@ class BatchState(Generic[EngineT]):
 
     _blocks: Blocks[EngineT]
     _block: Block | None
+
+    if not TYPE_CHECKING:
+        __getattr__ = version_4_hints(
+            "batch",
+            add_object="batch.add_data_object",
+            fixed_size="batch.configure(batch_size=..., dynamic=False)",
+            rate_limit="batch.configure(objects_per_minute=...)",
+            stream="`with client.batch as batch`",
+        )
 
     @property
     def _engine(self) -> EngineT:

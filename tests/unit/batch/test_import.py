@@ -99,6 +99,7 @@ def test_refused_objects_were_never_sent(batch):
 
     assert [(item.index, item.object) for item in result.refused] == [(1, rows[1]), (2, rows[2])]
     assert "Fraction" in result.refused[0].reason
+    assert result.refused[0].message == result.refused[0].reason
     assert (rejected.refused, rejected.failed[0].object) == ([], {"n": 1})
 
 
