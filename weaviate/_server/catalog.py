@@ -416,6 +416,8 @@ class Catalog:
         if isinstance(key, str) and is_object(value):
             if names := harmed_by_blank_texts(value, self.apis.release):
                 self.apis.field_properties[key] = names
+            else:
+                self.apis.field_properties.pop(key, None)
             if value.get("objectTtlConfig"):
                 self.apis.classes_with_ttl.add(key)
 

@@ -15,7 +15,7 @@ from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_clas
 from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object_async
-from weaviate.data.blank_texts import remember_created
+from weaviate.data.blank_texts import forget_class, remember_created
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus, _create_class, _get_tenant, _listed, _statuses
 from weaviate.schema.properties.crud_properties import check_data_types
@@ -101,7 +101,9 @@ class AsyncSchema:
 
         An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
         """
-        await self._connection.run(delete_class(class_name_of(class_name), self._connection.apis.release))
+        name = class_name_of(class_name)
+        await self._connection.run(delete_class(name, self._connection.apis.release))
+        forget_class(self._connection, name)
 
     async def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""

@@ -1,7 +1,7 @@
 """Warns before a write of a blank text that makes the server lose the keywords of other objects (`BLANK_TEXT`).
 
 No request is sent for this. The class is known from a job's own look-up, from a typed class, or from the catalog,
-which also has the classes that this client has just created.
+which also has the classes that this client has created or imported into.
 """
 
 from __future__ import annotations
@@ -39,13 +39,17 @@ def warn_of_blank_texts(
     suspects = _declared_properties(model, connection.apis.release) if isinstance(model, type) else ()
     suspects = suspects or connection.apis.field_properties.get(name, ())
     if suspects and is_mapping(properties) and blank_properties(properties, suspects):
-        exposed = exposed_properties(connection, Catalog.of(connection).known_class(name), model)
+        catalog = Catalog.of(connection)
+        definition = catalog.known_class(name)
+        if definition is None and not isinstance(model, type):
+            definition = catalog.recall(("written", name)).value  # however old: a tokenization rarely changes
+        exposed = exposed_properties(connection, definition, model)
         for found in blank_properties(properties, exposed):
             warn_once(connection, name, found, partial(warn_caller, category=UserWarning))
 
 
 def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) -> None:
-    """Let writes by a class name warn for as long as the catalog would keep the classes that were just created."""
+    """Let writes by a class name warn about the classes that were just created."""
     for given in classes:
         definition = _as_created(given, connection.apis.release)
         names = harmed_by_blank_texts(definition, connection.apis.release)
@@ -54,8 +58,21 @@ def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) 
         if names or ttl:
             # It is not kept under the name alone: queries must not take it for the definition that the server has.
             Catalog.of(connection).keep(("created", given["class"]), definition)
-        if names:
-            connection.apis.field_properties[given["class"]] = names
+        remember_class(connection, given["class"], definition)
+
+
+def remember_class(connection: BaseConnection, name: str, definition: JsonObject) -> None:
+    """Let writes to the class `name` warn, until this client deletes it, changes it, or reads another definition."""
+    if names := harmed_by_blank_texts(definition, connection.apis.release):
+        Catalog.of(connection).keep(("written", name), definition)
+        connection.apis.field_properties[name] = names
+    else:
+        forget_class(connection, name)
+
+
+def forget_class(connection: BaseConnection, name: str) -> None:
+    """Stop the warnings for a name that may stand for another definition from now on."""
+    connection.apis.field_properties.pop(name, None)
 
 
 def _as_created(definition: JsonObject, release: Release) -> JsonObject:

@@ -21,6 +21,7 @@ from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import blocking
+from weaviate.data.blank_texts import forget_class, remember_created
 from weaviate.exceptions import MigrationError, WeaviateBaseError
 from weaviate.migration import gate
 from weaviate.migration.changes_in_place import (
@@ -114,10 +115,21 @@ def _plan_and_apply(
     plans = [each for each in plan.classes if each]
     outcome.begin(plans, classes, inventory)
     again = yield from _Execution(connection, patience, classes, options, inventory, outcome).run(plans)
+    _remember_changes(connection, plans, classes, inventory)
     if again is None:
         return plan
     next_plan = yield from _plan_and_apply(connection, again, options, outcome)
     return next_plan or plan
+
+
+def _remember_changes(
+    connection: BaseConnection, plans: Sequence[ClassPlan], classes: Sequence[WantedClass], before: Inventory
+) -> None:
+    """Update the classes that warnings know. The wanted definition is complete only for a class that is new."""
+    for plan in plans:
+        forget_class(connection, plan.name)
+    created = [each.definition for each in classes if before.resolve(each.name) not in before.classes]
+    remember_created(connection, created)
 
 
 def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:

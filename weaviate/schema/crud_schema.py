@@ -29,7 +29,7 @@ from weaviate._server.schema_calls import add_property
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect, is_not_found
-from weaviate.data.blank_texts import remember_created
+from weaviate.data.blank_texts import forget_class, remember_created
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.properties.crud_properties import Property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
@@ -134,7 +134,9 @@ class Schema:
 
         An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
         """
-        self._connection.run(delete_class(class_name_of(class_name), self._connection.apis.release))
+        name = class_name_of(class_name)
+        self._connection.run(delete_class(name, self._connection.apis.release))
+        forget_class(self._connection, name)
 
     def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""

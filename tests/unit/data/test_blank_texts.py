@@ -185,6 +185,39 @@ def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
     assert patches == ["\N{ZERO WIDTH SPACE}", None]
 
 
+ITEM = {"class": "Item", "properties": [prop("sku", "text", tokenization="field")]}
+
+
+@pytest.mark.parametrize("call", ["create_class", "apply", "import_objects"])
+def test_a_class_that_the_client_has_created_or_imported_into_stays_known(call):
+    server = of_version()
+    client = weaviate.Client(URL, transport=server)
+    if call == "import_objects":
+        weaviate.Client(URL, transport=server).schema.create_class(ITEM)
+        client.batch.import_objects([{"sku": "A-1"}], "Item")
+    else:
+        getattr(client.schema, call)(ITEM)
+    client.schema.create_class({"class": "Other"})  # which outdates the cache
+
+    with pytest.raises(UserWarning, match="blank text"):
+        client.data_object.create({"sku": ""}, "Item")
+    with pytest.raises(UserWarning, match="blank text"):
+        add(client, {"sku": ""}, "Item")
+
+
+@pytest.mark.parametrize("change", ["delete", "follow the advice"])
+def test_a_class_that_the_client_has_changed_is_forgotten(change):
+    client = weaviate.Client(":memory:")
+    client.schema.create_class(ITEM)
+
+    if change == "delete":
+        client.schema.delete_class("Item")
+    else:
+        client.schema.apply({"class": "Item", "properties": [prop("sku", "text", indexSearchable=False)]})
+
+    assert client.data_object.create({"sku": ""}, "Item", FIRST) == FIRST
+
+
 def test_a_dry_run_does_not_use_up_the_warning():
     client = library()
 

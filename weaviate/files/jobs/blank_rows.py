@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate.data.blank_texts import blank_properties, exposed_properties, warn_once
+from weaviate.data.blank_texts import blank_properties, exposed_properties, remember_class, warn_once
 from weaviate.data.objects import typed_object
 from weaviate.files.sources.base_source import ROW_ERRORS
 
@@ -46,6 +46,8 @@ class BlankRows:
         name = destination.class_name
         if destination.reader is not self._reader:  # the plan has changed, and may know the class now
             self._reader = destination.reader
+            if destination.plan.definition is not None:
+                remember_class(self._connection, name, destination.plan.definition)
             exposed = self.exposed(destination.plan.definition)
             self._watched = [each for each in exposed if (name, each) not in self._found]
         for values in self._written_values(read) if self._watched else ():
