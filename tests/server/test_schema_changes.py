@@ -110,6 +110,46 @@ TUNED = {"vectorIndexConfig": {"ef": 77}}
 TEXT = {"properties": typed(value="text")}
 
 
+MULTI = {"vectorConfig": {"heading": OWN_VECTOR | {"vectorIndexConfig": {"multivector": {"enabled": True}}}}}
+ODD = [0.1, -3.0, 1e-40, 1e15]
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.parametrize(
+    ("settings", "vector"),
+    [
+        (compressed("rq"), ODD),
+        (compressed("bq", "flat"), ODD),
+        (DEFAULT, {"default": ODD}),
+        ({"vectorConfig": {"heading": OWN_VECTOR, "unused": OWN_VECTOR}}, {"heading": ODD}),
+        (UNNAMED | HEADING, {"": ODD, "heading": [1.5]}),
+        (MULTI, {"heading": [ODD, ODD]}),
+        (MULTI, {"heading": [ODD]}),
+    ],
+)
+def test_a_copy_keeps_each_kind_of_vector_exactly(client, name, settings, vector):
+    client.schema.apply({"class": name, **TEXT, **settings})
+    wait_until_writable(client, name)
+    client.data_object.create({"value": "1"}, name, ONE, vector)
+    client.data_object.create({"value": "2"}, name, TWO)
+    before = [stored(client, name, key) for key in ("vector", "vectors")]
+
+    client.schema.apply({"class": name, "properties": typed(value="int")})
+
+    assert [stored(client, name, key) for key in ("vector", "vectors")] == before
+
+
+def test_a_copy_keeps_the_largest_integers(client, name):
+    client.schema.create_class({"class": name, "properties": typed(value="text", sizes="int[]")})
+    with pytest.warns(UserWarning, match="64-bit floats"):
+        client.data_object.create({"sizes": [2**63 - 1, -(2**63), 2**53 + 2]}, name, ONE, ODD)
+    before = stored(client, name)
+
+    client.schema.apply({"class": name, "properties": typed(value="int")})
+
+    assert stored(client, name) == before
+
+
 def applied(client, name, *schemas, rename=None, drop=()):
     """Apply schemas in turn, the last one with the options. Return the class without its name, marks and order."""
     *earlier, last = schemas

@@ -17,6 +17,7 @@ from weaviate.data.blank_texts import report_blank_texts
 from weaviate.data.objects import delete_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
+from weaviate.migration.object_transfer import ObjectTransfer
 from weaviate.migration.shard_states import ReplicaError, Replicas
 
 if TYPE_CHECKING:
@@ -84,6 +85,7 @@ class Side:
     def __init__(self, client: Client) -> None:
         self.connection = connection_of(client)
         self.patience = Patience(self.connection, "the copy")
+        self.transfer = ObjectTransfer(self.connection.apis)
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
         """Run a schema operation, and retry it after transient errors. The cluster's leader answers these requests."""
@@ -95,7 +97,7 @@ class ClassEnd:
 
     def __init__(self, side: Side, name: str, tenant: str | None) -> None:
         self.definition = side.run(read_class, name)
-        self.objects = ObjectAccess(self.definition, tenant)
+        self.objects = ObjectAccess(self.definition, tenant, transfer=side.transfer)
         self.connection = side.connection
         self._side = side
 

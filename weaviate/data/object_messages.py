@@ -49,9 +49,27 @@ def search_objects(
         },
     }
     fallback, reply = yield from Fallback.attempt(apis, search(message | which))
-    if reply is None or _has_large_integers(reply["results"]):
+    if reply is None or has_large_integers([found.values for found in reply["results"]]):
         return fallback, None
     return fallback, [_rest_object(stored_name, found) for found in reply["results"]]
+
+
+def with_found_vectors(
+    objects: Sequence[JsonObject], found: Sequence[JsonObject]
+) -> tuple[list[JsonObject], list[str]]:
+    """Give listed objects the vectors that a search has found for the same version of each.
+
+    Returns these objects, and the uuids of the others, which the caller has to read again.
+    """
+    versions = {(item["id"], item["lastUpdateTimeUnix"]): item for item in found}
+    complete: list[JsonObject] = []
+    changed: list[str] = []
+    for item in objects:
+        if same := versions.get((item["id"], item["lastUpdateTimeUnix"])):
+            complete.append(item | {key: same[key] for key in ("vector", "vectors") if key in same})
+        else:
+            changed.append(item["id"])
+    return complete, changed
 
 
 def _is_whole_in_messages(definition: JsonObject) -> bool:
@@ -62,13 +80,13 @@ def _is_whole_in_messages(definition: JsonObject) -> bool:
     )
 
 
-def _has_large_integers(results: Sequence[FoundObject]) -> bool:
-    """Return True if any result has an integer beyond 2**53, which messages don't return correctly.
+def has_large_integers(values: object) -> bool:
+    """Return True if JSON values have an integer beyond 2**53, which messages don't carry correctly.
 
     In Weaviate 1.39, such integers have different digits in a message, and 2**63 - 1 becomes negative.
     """
     try:
-        orjson.dumps([found.values for found in results], option=orjson.OPT_STRICT_INTEGER)
+        orjson.dumps(values, option=orjson.OPT_STRICT_INTEGER)
     except TypeError:
         return True
     return False

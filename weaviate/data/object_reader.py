@@ -21,7 +21,7 @@ from weaviate._server.patience import Patience
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
-from weaviate.data.object_messages import can_search, search_objects
+from weaviate.data.object_messages import can_search, search_objects, with_found_vectors
 from weaviate.data.object_origin import page_with_default_vectors, typed_page, with_tenant
 from weaviate.data.tenant_list import TenantPager
 from weaviate.data.uuid_ranges import END, UuidRange
@@ -378,14 +378,7 @@ class ObjectReader:
             return objects
         listed = uuid_filter([item["id"] for item in objects])
         vectors = yield from self._search(ArrowColumns([], columns.vectors), limit=len(objects), filters=listed)
-        found = {(item["id"], item["lastUpdateTimeUnix"]): item for item in vectors or ()}
-        complete: list[JsonObject] = []
-        changed: list[str] = []
-        for item in objects:
-            if same := found.get((item["id"], item["lastUpdateTimeUnix"])):
-                complete.append(item | {key: same[key] for key in ("vector", "vectors") if key in same})
-            else:
-                changed.append(item["id"])
+        complete, changed = with_found_vectors(objects, vectors or ())
         return complete + (yield from self._pager.listed(changed, "vector"))
 
     def _selected(self, item: JsonObject) -> JsonObject:

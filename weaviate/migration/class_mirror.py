@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder
     from weaviate.migration.gate import Gate
     from weaviate.migration.object_access import Pairs
+    from weaviate.migration.object_transfer import ObjectTransfer
     from weaviate.types import JsonObject
 
     ProgressBar: TypeAlias = Callable[[str], AbstractContextManager[Callable[[int], None]]]
@@ -58,12 +59,19 @@ class ClassMirror:
     """
 
     def __init__(
-        self, connection: BaseConnection, keeper: CheckpointKeeper, gate: Gate, patience: Patience, bar: ProgressBar
+        self,
+        connection: BaseConnection,
+        keeper: CheckpointKeeper,
+        gate: Gate,
+        transfer: ObjectTransfer,
+        patience: Patience,
+        bar: ProgressBar,
     ) -> None:
         self.writes = Writes()
         self._connection = connection
         self._keeper = keeper
         self._gate = gate
+        self._transfer = transfer
         self._patience = patience
         self._bar = bar
         self._order = keeper.state.order
@@ -133,8 +141,8 @@ class ClassMirror:
         is_first = tenant in self._stopped_at
         known = self._verified[tenant]
         after = self._stopped_at.get(tenant, "")
-        source = ObjectAccess(self._converter.old, tenant, after)
-        copy = ObjectAccess(self._converter.new, tenant)
+        source = ObjectAccess(self._converter.old, tenant, after, transfer=self._transfer)
+        copy = ObjectAccess(self._converter.new, tenant, transfer=self._transfer)
         changes = int(after != "")  # a resumed round skips objects, so it must not report "no changes"
         while pairs := (yield from source.next_pairs(copy, vectors=is_first)):
             originals = pairs.originals
@@ -179,7 +187,7 @@ class ClassMirror:
         names = properties_by_name(self._converter.old).keys()
         if any(section(item, "properties").keys() - names for item in originals.values()):
             yield from self._follow_properties()
-        copy = ObjectAccess(self._converter.new, tenant)
+        copy = ObjectAccess(self._converter.new, tenant, transfer=self._transfer)
         contents, failed = convert_all(self._converter, originals)
         unequal = yield from copy.unequal(contents, copies)
         if not self._keeper.state.is_contended and unequal.keys() & copies.keys():

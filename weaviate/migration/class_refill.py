@@ -9,6 +9,7 @@ the class is compared with the copy.
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants, reference_targets, referred_classes
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from weaviate._server.patience import Patience
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.object_transfer import ObjectTransfer
     from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
 
@@ -48,7 +50,15 @@ class ClassRefill:
     The objects come from the copy, a temporary class that holds them meanwhile. `copy` is its definition.
     """
 
-    def __init__(self, patience: Patience, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas) -> None:
+    def __init__(
+        self,
+        patience: Patience,
+        keeper: CheckpointKeeper,
+        copy: JsonObject,
+        replicas: Replicas,
+        transfer: ObjectTransfer,
+    ) -> None:
+        self._access = partial(ObjectAccess, transfer=transfer)
         self._patience = patience
         self._keeper = keeper
         self._order = keeper.state.order
@@ -96,9 +106,9 @@ class ClassRefill:
         yield from self._replicas.repair(target)
         for tenant in (yield from schema_calls.active_tenants(self._copy)):
             if tenant in tenants:
-                yield from self._count_writes(ObjectAccess(target, tenant), writes)
+                yield from self._count_writes(self._access(target, tenant), writes)
             else:
-                first_page = yield from ObjectAccess(self._copy, tenant).page("", vectors=False)
+                first_page = yield from self._access(self._copy, tenant).page("", vectors=False)
                 writes.deleted += len(first_page)
         if (yield from writes.can_be_lost()):
             yield from self._keeper.save(doubt=f"other programs wrote to it while it was filled ({writes})")
@@ -122,7 +132,7 @@ class ClassRefill:
         if (yield from schema_calls.may_have_several_nodes()):
             return  # on a cluster, an earlier write suggests that other writes were lost, so it must be counted
         for tenant in (yield from schema_calls.active_tenants(target)):
-            access = ObjectAccess(target, tenant)
+            access = self._access(target, tenant)
             while page := (yield from access.next_page(vectors=False)):
                 self._earlier |= {(tenant, uuid): fingerprint(item) for uuid, item in page.items()}
 
@@ -153,7 +163,7 @@ class ClassRefill:
 
         The copy is the temporary class from which the recreated class was refilled.
         """
-        copy = ObjectAccess(self._copy, target.tenant)
+        copy = self._access(self._copy, target.tenant)
         while pairs := (yield from copy.next_pairs(target, vectors=True)):
             contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}
             for uuid in (yield from target.unequal(contents, pairs.copies)):
@@ -181,8 +191,8 @@ class ClassRefill:
 
     def _fill(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[None]:
         last_tenant, after = self._keeper.state.refilled_to
-        copy = ObjectAccess(self._copy, tenant, after if last_tenant == (tenant or "") else "")
-        target = ObjectAccess(self._target, tenant)
+        copy = self._access(self._copy, tenant, after if last_tenant == (tenant or "") else "")
+        target = self._access(self._target, tenant)
         while page := (yield from copy.next_page(vectors=True)):
             yield from self._fill_page({uuid: copy.content(item) for uuid, item in page.items()}, target)
             yield from self._save_position(target, page)
@@ -232,8 +242,8 @@ class ClassRefill:
         """
         if self._order.name not in referred_classes(self._copy):
             return
-        copy = ObjectAccess(self._copy, tenant)
-        target = ObjectAccess(self._target, tenant)
+        copy = self._access(self._copy, tenant)
+        target = self._access(self._target, tenant)
         while page := (yield from copy.next_page(vectors=False)):
             objects = {uuid: copy.content(item) for uuid, item in page.items()}
             stored = yield from target.read(objects)

@@ -7,10 +7,12 @@ the checkpoint first, so that a later run can resume after a crash.
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate._core.definitions import has_tenants
 from weaviate._core.marks import marked_alias, with_marks
+from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import may_be_restart
@@ -27,9 +29,11 @@ from weaviate.migration.checkpoints import (
 )
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
+from weaviate.migration.copy_effects import NEW_CONNECTION_TRIPS
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
+from weaviate.migration.object_transfer import ObjectTransfer
 from weaviate.migration.shard_states import ReplicaError, Replicas
 
 if TYPE_CHECKING:
@@ -37,8 +41,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
-    from weaviate.migration.class_mirror import ProgressBar
-    from weaviate.migration.migration_plan import ApplyOptions
+    from weaviate.migration.migration_plan import ApplyOptions, ClassPlan
     from weaviate.types import JsonObject
 
 _ROUNDS = 10
@@ -48,20 +51,23 @@ _FEW_CHANGES = 1_000
 """The number of changes in a round at or below which the next round is short enough to run with writes blocked."""
 
 _SETTLE_SECONDS = 0.2
-"""The pause after a class becomes read-only, so that writes in flight can finish."""
+"""The pause after a class becomes read-only, so that writes that the server has begun can finish.
+
+It does not depend on the network, because the server rejects a write that arrives later.
+"""
 
 _WATCH_SECONDS = 2.0
-"""The extra time to watch for writes of other programs, once before and once after a refill."""
+"""The extra time to watch for writes of other programs, once before and once after a refill.
+
+The time of one request is added, because these programs may be as far from the server as this one.
+"""
 
 _Condition: TypeAlias = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
 """The state of the class as other programs see it, as far as the server has confirmed that state."""
 
 
 class ClassReplacement:
-    """Runs the steps that replace one class, following the `CopyOrder` in its checkpoint.
-
-    `bar` creates a progress bar for a title.
-    """
+    """Runs the steps that replace one class, following the `CopyOrder` in its checkpoint."""
 
     def __init__(
         self,
@@ -70,7 +76,7 @@ class ClassReplacement:
         keeper: CheckpointKeeper,
         version: tuple[int, ...],
         options: ApplyOptions,
-        bar: ProgressBar,
+        plan: ClassPlan,
     ) -> None:
         self.order = keeper.state.order
         self.is_switched = False
@@ -79,11 +85,13 @@ class ClassReplacement:
         self._keeper = keeper
         self._version = version
         self._options = options
-        self._bar = bar
-        self._gate = Gate(keeper, version, options.accept)
-        self._mirror = ClassMirror(connection, keeper, self._gate, patience, bar)
+        self._bar = partial(progress_bar, total=plan.objects, wanted=options.progress)
+        self._transfer = ObjectTransfer(connection.apis)
+        self._gate = Gate(keeper, version, options.accept, self._transfer)
+        self._mirror = ClassMirror(connection, keeper, self._gate, self._transfer, patience, self._bar)
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
-        self._switch = NameSwitch(keeper, self._gate, self._replicas, version)
+        self._switch = NameSwitch(keeper, self._gate, self._replicas, version, plan.round_trip)
+        self._watch_seconds = _WATCH_SECONDS + NEW_CONNECTION_TRIPS * plan.round_trip
         self._watches = "writers" not in options.accept and not connection.is_in_process
         self._condition: _Condition = "read-only" if keeper.state.is_read_only else "writable"
 
@@ -126,7 +134,7 @@ class ClassReplacement:
         refill is planned, in local mode, or if the user accepts the risk "writers".
         """
         if self.order.refills and self._watches:
-            yield Pause(_WATCH_SECONDS)
+            yield Pause(self._watch_seconds)
             yield from self._mirror.catch_up("look for writers")
             yield from self._gate.check_writers(self._mirror)
 
@@ -418,12 +426,14 @@ class ClassReplacement:
             is_compared or not self.order.is_copy(inventory.classes.get(self.order.copy))
         ):
             return
-        refill = ClassRefill(self._patience, self._keeper, self._gate.own_copy(inventory), self._replicas)
+        refill = ClassRefill(
+            self._patience, self._keeper, self._gate.own_copy(inventory), self._replicas, self._transfer
+        )
         with self._bar(f"{self.order.name}: refill") as advance:
             yield from refill.run(advance)
         self._condition = "complete"
         if self._watches:
-            yield Pause(_WATCH_SECONDS)
+            yield Pause(self._watch_seconds)
         yield from refill.compare()
 
     def _restore_description(self) -> Flow[None]:

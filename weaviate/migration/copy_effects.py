@@ -17,6 +17,7 @@ from weaviate._core.definitions import (
     section,
     vectors_by_name,
 )
+from weaviate.migration.object_transfer import BATCH_SIZE, PAGE_SIZE
 from weaviate.migration.wanted_schema import vector_title
 
 if TYPE_CHECKING:
@@ -34,6 +35,16 @@ _REFILLED_PER_SECOND = 100
 _TENANTS_PER_SECOND = 5
 _FIXED_SECONDS = 10
 
+# The requests that follow each other while a class is read-only, and while it is refilled. Each takes a round trip.
+# If programs write until the class becomes read-only, it is compared twice.
+_FIXED_REQUESTS = 80
+_REQUESTS_PER_TENANT = 12
+_REQUESTS_PER_COMPARED_PAGE = 4
+_REQUESTS_PER_REFILLED_PAGE = 6 + PAGE_SIZE // BATCH_SIZE
+
+NEW_CONNECTION_TRIPS = 3
+"""The round trips of a request that has to connect first: TCP, TLS, and the request itself."""
+
 
 def with_effects(
     plan: ClassPlan, stored: JsonObject, tenants: Mapping[str, str], options: ApplyOptions, *, nodes: Nodes
@@ -44,17 +55,11 @@ def with_effects(
     """
     order = plan.order
     assert order is not None
-    fixed = _FIXED_SECONDS + len(tenants) // _TENANTS_PER_SECOND
-    refill_seconds = fixed + plan.objects // _REFILLED_PER_SECOND
-    plan = replace(
-        plan,
-        read_only_seconds=fixed + plan.objects // _COMPARED_PER_SECOND,
-        unavailable_seconds=refill_seconds if order.refills else int(order.name == order.source),
-    )
+    plan = _with_times(plan, order, len(tenants))
     if order.refills:
-        switch_effects = _refill_effects(order, refill_seconds)
+        switch_effects = _refill_effects(order, plan.unavailable_seconds)
     else:
-        switch_effects = _alias_effects(order, nodes, keep_old=options.keep_old)
+        switch_effects = _alias_effects(order, plan.unavailable_seconds, nodes, keep_old=options.keep_old)
     effects = [
         *plan.effects,
         f"The objects are copied to {order.copy}, and get new creation and update times.",
@@ -96,7 +101,24 @@ def with_effects(
     return replace(plan, effects=tuple(effects), obstacles=(*plan.obstacles, *obstacles))
 
 
-def _alias_effects(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
+def _with_times(plan: ClassPlan, order: CopyOrder, tenants: int) -> ClassPlan:
+    """Return the plan with its estimates of time: the server's work, and a round trip for each request."""
+
+    def seconds(objects_per_second: int, requests_per_page: int) -> int:
+        work = _FIXED_SECONDS + tenants // _TENANTS_PER_SECOND + plan.objects // objects_per_second
+        requests = _FIXED_REQUESTS + tenants * _REQUESTS_PER_TENANT + plan.objects // PAGE_SIZE * requests_per_page
+        return work + int(requests * plan.round_trip)
+
+    unavailable = 0
+    if order.refills:
+        unavailable = seconds(_REFILLED_PER_SECOND, _REQUESTS_PER_REFILLED_PAGE)
+    elif order.name == order.source:
+        unavailable = 1 + int(NEW_CONNECTION_TRIPS * plan.round_trip)
+    read_only = seconds(_COMPARED_PER_SECOND, _REQUESTS_PER_COMPARED_PAGE)
+    return replace(plan, read_only_seconds=read_only, unavailable_seconds=unavailable)
+
+
+def _alias_effects(order: CopyOrder, seconds: int, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
     """Yield the warnings for a switch that creates or moves an alias."""
     name = order.name
     copy = order.copy
@@ -105,9 +127,9 @@ def _alias_effects(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterato
         yield f"The alias {name} moves to {copy}, and {order.source} is {fate}. Queries go on."
         return
     yield (
-        f"{name} is deleted and becomes an alias of {copy}. For about a second, queries fail or find nothing. If a "
-        f"write lets auto-schema create {name} again in that moment, its objects are kept, but deletes and partial "
-        "updates can miss them and the old ones."
+        f"{name} is deleted and becomes an alias of {copy}. For about {_duration(seconds)}, queries fail or find "
+        f"nothing. If a write lets auto-schema create {name} again in that moment, its objects are kept, but deletes "
+        "and partial updates can miss them and the old ones."
     )
     yield (
         f"The schema then lists the class as {copy}. Calls that change or delete it"
@@ -179,6 +201,8 @@ def _tenant_effects(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[st
 
 
 def _duration(seconds: int) -> str:
+    if seconds == 1:
+        return "a second"
     if seconds < 120:
         return f"{seconds} seconds"
     if seconds < 7200:

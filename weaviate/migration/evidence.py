@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import Checkpoint, CopyOrder
     from weaviate.migration.object_access import Pairs
+    from weaviate.migration.object_transfer import ObjectTransfer
     from weaviate.types import JsonObject
 
 
@@ -132,7 +133,9 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
     return objects
 
 
-def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
+def is_in_successor(
+    old: JsonObject, new: JsonObject, state: Checkpoint, transfer: ObjectTransfer, *, is_filled: bool
+) -> Flow[bool]:
     """Return True if the class `new`, which replaces `old`, has every object of `old`, with the converted values.
 
     `is_filled` is True if `new` is known to be the class that the migration filled. `_accepts_newer` decides whether a
@@ -143,10 +146,10 @@ def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_f
     order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
     accepts_newer = _accepts_newer(state, new, is_filled=is_filled)
-    return (yield from _is_contained(converter, accepts_newer=accepts_newer))
+    return (yield from _is_contained(converter, transfer, accepts_newer=accepts_newer))
 
 
-def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
+def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint, transfer: ObjectTransfer) -> Flow[bool]:
     """Return True if a recreated class contains every object of the temporary class from which it was refilled.
 
     `_accepts_newer` decides whether a newer version of an object counts too.
@@ -155,7 +158,7 @@ def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Fl
     """
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
     accepts_newer = _accepts_newer(state, refilled, is_filled=False)
-    return (yield from _is_contained(converter, accepts_newer=accepts_newer))
+    return (yield from _is_contained(converter, transfer, accepts_newer=accepts_newer))
 
 
 def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
@@ -173,7 +176,7 @@ def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool)
     return (is_filled or not has_own_identity(state)) and not unplanned_settings(state.order, successor)
 
 
-def is_late_copy(order: CopyOrder, inventory: Inventory) -> Flow[bool]:
+def is_late_copy(order: CopyOrder, inventory: Inventory, transfer: ObjectTransfer) -> Flow[bool]:
     """Return True if the copy is a redundant leftover of a run that kept going after another run had finished.
 
     The copy is the temporary class from which a recreated class is refilled. It must have been created by a migration
@@ -186,7 +189,7 @@ def is_late_copy(order: CopyOrder, inventory: Inventory) -> Flow[bool]:
     if not order.is_copy(copy) and "auto-schema" not in copy.get("description", ""):
         return False
     converter = ObjectConverter(copy, refilled, stray_vectors(order, copy, refilled), {})
-    return (yield from _is_contained(converter))
+    return (yield from _is_contained(converter, transfer))
 
 
 def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
@@ -205,7 +208,7 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
     return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
 
 
-def _is_contained(converter: ObjectConverter, *, accepts_newer: bool = False) -> Flow[bool]:
+def _is_contained(converter: ObjectConverter, transfer: ObjectTransfer, *, accepts_newer: bool = False) -> Flow[bool]:
     """Return True if the class `converter.new` contains every object of `converter.old`, with the converted values.
 
     With `accepts_newer`, a newer version of an object counts too. An inactive tenant makes the result False.
@@ -219,8 +222,8 @@ def _is_contained(converter: ObjectConverter, *, accepts_newer: bool = False) ->
     if tenants.keys() - set(new_tenants):
         return False
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
-        old = ObjectAccess(converter.old, tenant)
-        new = ObjectAccess(converter.new, tenant)
+        old = ObjectAccess(converter.old, tenant, transfer=transfer)
+        new = ObjectAccess(converter.new, tenant, transfer=transfer)
         while pairs := (yield from old.next_pairs(new, vectors=True)):
             contents, failed = convert_all(converter, pairs.originals)
             unequal = yield from new.unequal(contents, pairs.copies)

@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.object_access import ObjectAccess
+    from weaviate.migration.object_transfer import ObjectTransfer
     from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
 
@@ -57,7 +58,10 @@ class Gate:
     the risks that the user accepts.
     """
 
-    def __init__(self, keeper: CheckpointKeeper, version: tuple[int, ...], accept: frozenset[str]) -> None:
+    def __init__(
+        self, keeper: CheckpointKeeper, version: tuple[int, ...], accept: frozenset[str], transfer: ObjectTransfer
+    ) -> None:
+        self._transfer = transfer
         self._keeper = keeper
         self._order = keeper.state.order
         self._version = version
@@ -228,7 +232,7 @@ class Gate:
         is_untouched = is_filled and (yield from shard_states.is_read_only(old, self._version))
         if is_untouched and has_tenants(old):
             is_untouched = yield from is_older_than_copy(old, new)
-        if is_untouched or (yield from evidence.is_in_successor(old, new, state, is_filled=is_filled)):
+        if is_untouched or (yield from evidence.is_in_successor(old, new, state, self._transfer, is_filled=is_filled)):
             yield from schema_calls.delete_class(order.source)
             return None
         replaced = (
@@ -267,7 +271,7 @@ class Gate:
         if found is not None:
             is_proved = yield from evidence.is_identified(found, state.refilled_shards)
             if not is_proved:
-                is_proved = yield from evidence.is_refilled(inventory.classes[order.copy], found, state)
+                is_proved = yield from evidence.is_refilled(inventory.classes[order.copy], found, state, self._transfer)
         if not is_proved:
             return (
                 f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. "
@@ -300,7 +304,7 @@ class Gate:
         inventory = yield from read_inventory(self._version)
         if has_checkpoint_class(self._keeper.name, inventory):
             return
-        if (yield from evidence.is_late_copy(self._order, inventory)):
+        if (yield from evidence.is_late_copy(self._order, inventory, self._transfer)):
             yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, inventory: Inventory) -> JsonObject:

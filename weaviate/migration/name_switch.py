@@ -35,6 +35,11 @@ if TYPE_CHECKING:
 _ATTEMPTS = 50
 _RETRY_SECONDS = 0.002
 
+_CLAIM_SECONDS = 0.025
+"""The time between two requests for the free name, if the server is far away. At most `_MOST_CLAIMS` are in flight."""
+
+_MOST_CLAIMS = 8
+
 _SETTLE_SECONDS = 0.05
 """The pause for writes in flight to a stray class. It is short, because queries miss the old objects meanwhile."""
 
@@ -42,7 +47,10 @@ _SETTLE_SECONDS = 0.05
 class NameSwitch:
     """Switches a class name from the old class (the source) to the class that replaces it (the successor)."""
 
-    def __init__(self, keeper: CheckpointKeeper, gate: Gate, replicas: Replicas, version: tuple[int, ...]) -> None:
+    def __init__(
+        self, keeper: CheckpointKeeper, gate: Gate, replicas: Replicas, version: tuple[int, ...], round_trip: float
+    ) -> None:
+        self._round_trip = round_trip
         self._keeper = keeper
         self._gate = gate
         self._replicas = replicas
@@ -112,10 +120,19 @@ class NameSwitch:
     def _replace(self, free: Flow[None], copy: JsonObject) -> Flow[None]:
         """Run the flow `free`, which frees the name, and concurrently try to create an alias or class with that name.
 
-        If the creation waited for the response to the delete, a busy writer would always take the name first.
+        If the creation waited for the response to the delete, a busy writer would always take the name first. For the
+        same reason, the requests to a distant server overlap.
         """
         self._is_freeing = True
-        yield from concurrently([self._free(free), self._claim(copy)], 2)
+        count = min(int(self._round_trip / _CLAIM_SECONDS), _MOST_CLAIMS)
+        later = [self._claim_after(self._round_trip * number / count, copy) for number in range(1, count)]
+        flows: list[Flow[object]] = [self._free(free), self._claim(copy), *later]
+        yield from concurrently(flows, len(flows))
+
+    def _claim_after(self, seconds: float, copy: JsonObject) -> Flow[None]:
+        yield Pause(seconds)
+        if self._is_freeing:
+            yield from self._claim(copy)
 
     def _free(self, free: Flow[None]) -> Flow[None]:
         try:

@@ -28,7 +28,9 @@ from weaviate._server.error_texts import (
 from weaviate._server.objects import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
+from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import item_error
+from weaviate.migration.object_transfer import PAGE_SIZE, ObjectTransfer
 from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
@@ -36,9 +38,6 @@ if TYPE_CHECKING:
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
-
-_PAGE = 500
-_BATCH = 100
 
 _MAX_SINGLE_READS = 20
 """The largest number of objects that `read` fetches with one request each. More objects are read from a list."""
@@ -79,9 +78,12 @@ class ObjectAccess:
     """Reads, writes and compares the objects of a class, or of one tenant of a class.
 
     `after` is the uuid after which `next_page` starts. `write` and `link` return the reason for each uuid that failed.
+    Without the `transfer` of a job, vectors travel as JSON.
     """
 
-    def __init__(self, definition: JsonObject, tenant: str | None, after: str = "") -> None:
+    def __init__(
+        self, definition: JsonObject, tenant: str | None, after: str = "", *, transfer: ObjectTransfer | None = None
+    ) -> None:
         self.name: str = definition["class"]
         self.tenant = tenant
         vectors = vectors_by_name(definition)
@@ -89,7 +91,9 @@ class ObjectAccess:
         self._definition = definition
         self._references = reference_targets(definition)
         self.level = "ALL" if replication_factor(definition) > 1 else None
-        self._pager = Pager(self.name, tenant, _PAGE, after)
+        self._pager = Pager(self.name, tenant, PAGE_SIZE, after)
+        self._transfer = transfer or ObjectTransfer(ServerApis())
+        self._with_vectors = partial(self._transfer.read, self._pager, [*vectors])
 
     @property
     def limit(self) -> int:
@@ -98,13 +102,15 @@ class ObjectAccess:
 
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the page of objects after the uuid `after`, keyed and sorted by uuid. Pass "" for the first page."""
-        items = yield from self._pager.page(after, "vector" if vectors else None)
+        list_objects = partial(self._pager.page, after)
+        items = yield from self._with_vectors(list_objects) if vectors else list_objects()
         return {item["id"]: item for item in items}
 
     def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the next page of objects and advance the cursor. An empty page means that all objects were read."""
-        items = yield from self._pager.next_page("vector" if vectors else None)
-        return {item["id"]: item for item in items}
+        page = yield from self.page(self._pager.after, vectors=vectors)
+        self._pager.after = max(page, default=self._pager.after)
+        return page
 
     def next_pairs(self, copy: ObjectAccess, *, vectors: bool) -> Flow[Pairs | None]:
         """Return the next objects of this class, paired with the objects of `copy` in the same range of uuids.
@@ -113,7 +119,7 @@ class ObjectAccess:
         """
         originals = yield from self.page(self._pager.after, vectors=vectors)
         copies = yield from copy.page(self._pager.after, vectors=vectors)
-        if pairs := Pairs.of(originals, copies, self.limit):
+        if pairs := Pairs.of(originals, copies, min(self.limit, copy.limit)):
             self._pager.after = pairs.last
         return pairs
 
@@ -135,7 +141,7 @@ class ObjectAccess:
                 found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
             else:
                 return found
-        items = yield from self._pager.listed(sorted(uuids), "vector")
+        items = yield from self._with_vectors(partial(self._pager.listed, sorted(uuids)))
         return {item["id"]: item for item in items}
 
     def content(self, item: JsonObject) -> ObjectContent:
@@ -299,9 +305,7 @@ class ObjectAccess:
 
     def _write_batches(self, objects: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
         bodies = [self._body(uuid, content) for uuid, content in objects.items()]
-        failed: dict[str, str] = {}
-        for start in range(0, len(bodies), _BATCH):
-            failed |= yield from self._write_batch(bodies[start : start + _BATCH])
+        failed = yield from self._transfer.write(bodies, self.level)
         if cause := next((reason for reason in failed.values() if not concerns_one_item(reason)), None):
             # The error is not about a single object, so the objects without an error may not be stored either.
             unconfirmed = {uuid: content for uuid, content in objects.items() if uuid not in failed}
@@ -309,17 +313,6 @@ class ObjectAccess:
             unequal = yield from self.unequal(unconfirmed, stored)
             failed |= dict.fromkeys(unequal, cause)
         return failed
-
-    def _write_batch(self, bodies: list[JsonObject]) -> Flow[dict[str, str]]:
-        body = operations.encoded(orjson.dumps({"objects": bodies}))
-        response = yield operations.batch_objects_create.build(body=body, consistency_level=self.level)
-        if response.status_code == 413 and len(bodies) > 1:
-            half = len(bodies) // 2
-            first_failures = yield from self._write_batch(bodies[:half])
-            second_failures = yield from self._write_batch(bodies[half:])
-            return first_failures | second_failures
-        errors = map(item_error, decode_list(response, f"Write objects to class {self.name}"))
-        return {item["id"]: error for item, error in zip(bodies, errors, strict=True) if error}
 
     def _body(self, uuid: str, content: ObjectContent) -> JsonObject:
         body: JsonObject = {"class": self.name, "id": uuid, "properties": content.properties}

@@ -16,7 +16,6 @@ from weaviate._compat.old_checkpoints import take_over_and_upgrade
 from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, referred_classes, section
 from weaviate._core.marks import under_alias
 from weaviate._core.objects import as_row, vectors_of
-from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import Patience
@@ -42,6 +41,7 @@ from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
 from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.object_transfer import ObjectTransfer
 from weaviate.migration.planning import read_plan, under_aliases
 from weaviate.migration.run_outcome import RunOutcome
 from weaviate.migration.shard_states import ReplicaError
@@ -219,8 +219,9 @@ class _Execution:
             yield from patience.retry_any_error(replacement.copy)
         replacements = list(self._unfinished.values())
         if self._options.backup is not None and replacements:
+            transfer = ObjectTransfer(self._connection.apis)
             yield from patience.retry_any_error(
-                partial(write_backup, self._options.backup, [each.order for each in replacements])
+                partial(write_backup, self._options.backup, [each.order for each in replacements], transfer)
             )
         elif self._options.backup is not None:
             LOG.info("No backup is written: no class is copied.")
@@ -280,8 +281,7 @@ class _Execution:
         self._unfinished[plan.name] = self._replacement(plan, keeper)
 
     def _replacement(self, plan: ClassPlan, keeper: CheckpointKeeper) -> ClassReplacement:
-        bar = partial(progress_bar, total=plan.objects, wanted=self._options.progress)
-        return ClassReplacement(self._connection, self._patience, keeper, self._version, self._options, bar)
+        return ClassReplacement(self._connection, self._patience, keeper, self._version, self._options, plan)
 
     def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[WantedClass | None]:
         """Change property indexes in place, and return None on success.
@@ -359,7 +359,7 @@ class _Execution:
 # Save the classes that a migration replaces, as files for `weaviate schema apply` and `weaviate import`.
 
 
-def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
+def write_backup(path: Path, orders: Sequence[CopyOrder], transfer: ObjectTransfer) -> Flow[None]:
     """Write the objects of the source classes to a JSON Lines file, and their definitions to a .schema.json file.
 
     Only active tenants are saved. An existing file is never replaced: the new file gets a number, as in `old.2.jsonl`.
@@ -374,7 +374,7 @@ def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
             source = yield from schema_calls.read_class(order.source)
             definitions.append(under_alias(source) | {"class": order.name})
             for tenant in (yield from schema_calls.active_tenants(source)):
-                yield from _write_objects(ObjectAccess(source, tenant), order.name, part)
+                yield from _write_objects(ObjectAccess(source, tenant, transfer=transfer), order.name, part)
         yield from blocking(schema.write_bytes, orjson.dumps({"classes": definitions}) + b"\n")
         yield from blocking(part.replace, target)
     except BaseException:

@@ -20,7 +20,7 @@ from weaviate._core.definitions import (
 from weaviate._core.marks import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
 from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
-from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory, resolve_all
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_inventory, resolve_all
 from weaviate._server.definition_checks import DefinitionChecks
 from weaviate.classes.missing_values import MissingValues
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
@@ -163,7 +163,8 @@ class _Planner:
             return plan
         tenants = yield from schema_calls.read_tenants(stored)
         objects = yield from _count(self._connection, stored)
-        plan = replace(plan, objects=objects)
+        round_trip = yield from _measure_round_trip(self._connection, stored["class"])
+        plan = replace(plan, objects=objects, round_trip=round_trip)
         nodes: Nodes = "in process" if self._connection.is_in_process else "one"
         if (yield from schema_calls.may_have_several_nodes()):
             nodes = "several"
@@ -388,6 +389,18 @@ def _plan_interrupted_switch(wanted: WantedClass, checkpoint: Checkpoint, invent
         is_continued=True,
         is_switched=True,
     )
+
+
+def _measure_round_trip(connection: BaseConnection, name: str) -> Flow[float]:
+    """Return the seconds of the faster one of two small requests. The other one may have had to connect."""
+    if connection.is_in_process:
+        return 0.0
+    times: list[float] = []
+    for _ in range(2):
+        started = connection.clock()
+        yield from find_class(name)
+        times.append(connection.clock() - started)
+    return min(times)
 
 
 def _count(connection: BaseConnection, definition: JsonObject) -> Flow[int]:

@@ -1,0 +1,148 @@
+"""A migration over a slow link: vectors as messages, requests that fit, and a plan that counts the round trips."""
+
+from dataclasses import replace
+from uuid import UUID
+
+import pytest
+
+import weaviate
+from tests.support.migrations import OLD, WANTED
+from tests.support.stand_ins import Clock, ScriptedLocalMode, answer, connection_over
+from weaviate.config import Retry
+from weaviate.connect.protobuf import decode, encode
+from weaviate.exceptions import MigrationError
+from weaviate.schema import Schema
+
+FIRST = str(UUID(int=1))
+
+
+class Link(ScriptedLocalMode):
+    """A class with some objects in each tenant. `near` reaches it without the script."""
+
+    def __init__(self, script=None, count=30, tenants=()):
+        super().__init__(script)
+        self.clock = Clock()
+        self.near = weaviate.Client(":memory:", transport=self.local)
+        self.near.schema.create_class(OLD | {"multiTenancyConfig": {"enabled": bool(tenants)}})
+        if tenants:
+            self.near.schema.add_class_tenants("Article", tenants)
+        self.before = {str(UUID(int=number)): [number, 0.1] for number in range(1, count + 1)}
+        with self.near.batch as batch:
+            for tenant in tenants or [None]:
+                for uuid, vector in self.before.items():
+                    batch.add_data_object({"words": "1"}, "Article", uuid, vector, tenant)
+
+    def apply(self, version="1.39.0", **options):
+        connection = connection_over(self, clock=self.clock, retry=Retry())
+        connection.server_version = version
+        return Schema(connection).apply(WANTED, **options)
+
+    def vectors(self):
+        return {item["id"]: item.get("vector") for item in self.near.data_object.iterate("Article", include=["vector"])}
+
+
+@pytest.mark.parametrize("alias", [True, False])
+def test_only_one_vector_of_each_class_travels_as_json(alias):
+    link = Link()
+
+    link.apply(alias=alias)
+
+    traffic = b"".join((request.content or b"") + response.content for request, response in link.exchanges)
+    assert (link.vectors(), traffic.count(b",0.1]")) == (link.before, 2)
+
+
+@pytest.mark.parametrize("refusal", [answer(404), answer(500, {"code": "unknown", "message": "no"})])
+def test_refused_messages_give_way_to_json(refusal):
+    link = Link(lambda request, send: refusal if "grpc-web" in request.target else send(request))
+
+    link.apply()
+
+    assert link.vectors() == link.before
+
+
+def changing(method, change):
+    """Return a script that lets `change` edit each message for a method."""
+
+    def script(request, send):
+        if request.target.endswith(method):
+            message = decode(f"{method}Request", request.content)
+            change(message)
+            request = replace(request, content=encode(f"{method}Request", message))
+        return send(request)
+
+    return script
+
+
+@pytest.mark.parametrize(
+    "change",
+    [lambda search: search["metadata"].update(vector=False), lambda search: search.update(limit=7)],
+    ids=["vectors", "objects"],
+)
+def test_what_a_search_leaves_out_is_not_lost(change):
+    link = Link(changing("Search", change))
+
+    link.apply()
+
+    assert link.vectors() == link.before
+
+
+def test_a_vector_that_was_stored_with_one_other_bit_stops_the_switch():
+    def flip(batch):
+        first = batch["objects"][0]
+        first["vectorBytes"] = b"\x01" + first["vectorBytes"][1:]
+
+    link = Link(changing("BatchObjects", flip))
+
+    with pytest.raises(MigrationError, match=f"{FIRST}: the server stored another value for vector"):
+        link.apply()
+
+    assert link.vectors() == link.before
+
+
+def test_a_page_that_is_deleted_before_its_vectors_are_read_is_not_the_end(tmp_path, monkeypatch):
+    monkeypatch.setattr("weaviate.migration.object_access.PAGE_SIZE", 1)
+
+    def delete_during_the_backup(_):
+        if (tmp_path / "old.jsonl.part").exists() and link.before.pop(FIRST, None):
+            link.near.data_object.delete(FIRST, "Article")
+
+    link = Link(changing("Search", delete_during_the_backup), count=3)
+
+    link.apply(backup=tmp_path / "old.jsonl")
+
+    assert len((tmp_path / "old.jsonl").read_text().splitlines()) == len(link.vectors()) == 2
+
+
+class Distant(Link):
+    """Each request takes 700 ms, and a program writes until the class is read-only."""
+
+    def __init__(self, count, tenants):
+        super().__init__(count=count, tenants=tenants)
+        self.tenant = tenants[0] if tenants else None
+        self.times = []
+
+    def script(self, request, send):
+        self.clock.now += 0.7
+        text = f"{request.method} {request.target} {request.content}"
+        if "READONLY" in text and not self.times:
+            self.near.data_object.create({"words": "5"}, "Article", vector=[1, 2], tenant=self.tenant)
+        if "READONLY" in text or self.times:
+            self.times.append((text, self.clock()))
+        return send(request)
+
+    def moments(self, part):
+        return [moment for text, moment in self.times if part in text]
+
+
+@pytest.mark.stress
+@pytest.mark.parametrize(("count", "tenants"), [(30, 0), (5000, 0), (30, 1), (30, 25)])
+def test_the_times_of_a_plan_include_the_round_trips(count, tenants):
+    link = Distant(count, [f"t{number}" for number in range(tenants)])
+
+    (plan,) = link.apply(alias=False).classes
+
+    deleted = link.moments("DELETE /v1/schema/Article ")[0]
+    read_only = deleted - link.moments("READONLY")[0]
+    unavailable = link.moments("BatchObjects")[-1] - deleted
+    assert read_only <= plan.read_only_seconds <= 2 * read_only
+    assert unavailable <= plan.unavailable_seconds
