@@ -170,6 +170,12 @@ def test_every_negation_warns_before_it_skips_other_texts(client, files, where):
         client.batch.delete_objects(files, where)
 
 
+def test_a_write_by_a_pattern_with_more_matches_than_are_checked_is_silent(client, make_class):
+    name = fill(client, make_class(SOURCE, NUMBER), [{"source": f"report{number}"} for number in range(1100)])
+
+    assert client.batch.delete_objects(name, text("Like", "report*"))["results"]["successful"] == 1100
+
+
 def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
     def matches(where, sender=client):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]

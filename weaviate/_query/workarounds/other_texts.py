@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.tokenization import TOKENIZERS
-from weaviate._query.conditions import by_uuids, combined, signed_conditions
+from weaviate._query.conditions import by_uuids, combined, lone_range, read_whole, signed_conditions
 from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
 from weaviate._query.look_ups import FEW, UUID, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
@@ -97,6 +97,7 @@ class OtherTexts(Workaround):
                     return
 
     def _page(self, whole: ExactFilter, where: JsonObject) -> StageFlow[dict[str, JsonObject]]:
+        where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
         page, _ = yield from self.server.first_rows(" ".join([*whole.selection, UUID]), FEW, where=where)
         return dict(zip(uuids_of(page), page, strict=True))
 
