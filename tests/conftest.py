@@ -216,8 +216,13 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def place_in_queue(test: pytest.Item) -> int:
-    """Put the folders with long files first, so that no process is left alone with one at the end."""
+    """Put the unit tests first, which find most faults soonest.
+
+    The folders with long files come next, so that no process is left alone with one at the end.
+    """
     folder = test.nodeid.removeprefix("tests/").partition("/")[0]
+    if folder == "unit":
+        return -1
     return LONG_FOLDERS.index(folder) if folder in LONG_FOLDERS else len(LONG_FOLDERS)
 
 
