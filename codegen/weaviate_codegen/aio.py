@@ -13,6 +13,7 @@ import tokenize
 from itertools import accumulate
 from typing import TYPE_CHECKING, NamedTuple
 
+from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import Files, format_files
 
 if TYPE_CHECKING:
@@ -92,12 +93,39 @@ def generate(weaviate: Path) -> Files:
     """Return the files of `weaviate/aio`. `weaviate` is the folder of the package."""
     sources = {name: [_Source(weaviate, path) for path in paths] for name, paths in MODULES.items()}
     classes = _Classes([source for group in sources.values() for source in group])
+    for group in sources.values():
+        for source in group:
+            _check_resources(source, classes)
     homes = {name: module for module, group in sources.items() for source in group for name in source.classes}
     files = {
         f"{module}.py": _Writer(module, group, classes, homes).module().encode() for module, group in sources.items()
     }
     files["__init__.py"] = b'# Made by `scripts/codegen`. Not to be edited.\n"""The resources of `AsyncClient`."""\n'
     return format_files(files)
+
+
+def _check_resources(source: _Source, classes: _Classes) -> None:
+    """Raise `CodegenError` if the asyncio version of a module would offer a blocking class as a resource."""
+    if missing := _resources(source.tree) - classes.translated - _NAMES.keys():
+        raise CodegenError(
+            f"the resource {min(missing)} in {source.path} has no asyncio twin: add its module to MODULES in {__name__}"
+        )
+
+
+def _resources(module: ast.Module) -> set[str]:
+    """Return the classes that are created with a connection, and offered as a public property or attribute."""
+    values = list[ast.AST]()
+    for node in ast.walk(module):
+        if isinstance(node, ast.Assign) and re.fullmatch(r"self\.[a-z]\w*", ast.unparse(node.targets[0])):
+            values.append(node.value)
+        elif isinstance(node, ast.FunctionDef) and not node.name.startswith("_") and _is_property(node):
+            values += ast.walk(node)
+    calls = (ast.unparse(value) for value in values if isinstance(value, ast.Call))
+    return {found[1] for call in calls if (found := re.match(r"([A-Z]\w*)(\[.*?\])?\((self\._)?connection\b", call))}
+
+
+def _is_property(method: ast.FunctionDef) -> bool:
+    return any(ast.unparse(each) in {"cached_property", "property", "resource"} for each in method.decorator_list)
 
 
 class _Source:
