@@ -22,6 +22,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 Release: TypeAlias = tuple[int, ...]
+Occurrence: TypeAlias = "tuple[Fault, *tuple[object, ...]]"
+"""A bug that a request meets, followed by the values for its description."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -213,6 +215,9 @@ BLANK_TEXT_IN_FILTERS = Fault(
     " the tokenization field. Store None instead, and leave blank texts out of lists.",
     fixed=((1, 25, 25), (1, 26, 10), (1, 27, 3)),
 )
+ALIAS_IN_FILTER = Fault("fails a GraphQL query that has a filter and names its class by the alias {}. Name the class.")
+EMPTY_VECTOR = Fault("returns an empty vector for {}, whose vector is named default. Select vectors {{ default }}.")
+WHOLE_DISTANCE = Fault("cuts off a GraphQL search of {} within a distance that has no limit. Set a limit.")
 BOOST_PROPERTY = Fault(
     "ignores a boost by '{}', because the query does not return that property. Return it too.", first=((1, 38),)
 )

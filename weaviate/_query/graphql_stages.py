@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import SKIP, DirectiveNode, FieldNode, FragmentDefinitionNode, SelectionSetNode, Visitor, visit
 
 from weaviate._core.definitions import section
-from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
+from weaviate._core.server_faults import ALIAS_IN_FILTER, REFERENCE_AFTER_MODULE
 from weaviate._query.staged_query import StagedQuery, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate._server.catalog import resolve_all
@@ -71,6 +71,7 @@ class AliasInFilter(Workaround[StagedQuery, JsonObject]):
     """
 
     name = "a filter on an alias"
+    fault = ALIAS_IN_FILTER
 
     def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
         answer: JsonObject = yield query

@@ -74,6 +74,11 @@ class LookUps:
         """Return True if the server's version has the given bug."""
         return fault.is_in(self.connection.apis.release)
 
+    def warn_of(self, fault: Fault, *values: object) -> None:
+        """Warn about a bug if the server's version has it. `values` fill the placeholders of its description."""
+        if self.has(fault):
+            fault.warn(*values)
+
     # The class
 
     def definition(self, *needed: str, fresh: bool = False) -> StageFlow[JsonObject]:

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
     from weaviate._query.class_request import Classes, ClassRequest, Rows
+    from weaviate._query.look_ups import LookUps
     from weaviate._query.separate_searches import Ask
     from weaviate._query.staged_query import StageFlow
 
@@ -74,7 +75,7 @@ class SearchDepth(Workaround[StagedQuery, JsonObject]):
             if _with_depth(request):
                 has_depth = True
             else:
-                _warn_of_page(request)
+                _warn_of_page(request, self.server)
         if has_depth:
             self._roots, self._classes = merged_roots(document_of(query.roots()), {}, None)
         return has_depth
@@ -92,7 +93,7 @@ def _with_depth(request: ClassRequest) -> list[str]:
     return [name for name in SCORED_SEARCHES if is_object(given.get(name)) and given[name].get("depth") is not None]
 
 
-def _warn_of_page(request: ClassRequest) -> None:
+def _warn_of_page(request: ClassRequest, server: LookUps) -> None:
     """Warn if the page of a search without a depth may come from another ranking than the first page."""
     arguments = request.arguments
     offset = arguments.get("offset")
@@ -101,9 +102,9 @@ def _warn_of_page(request: ClassRequest) -> None:
         return
     if "bm25" in arguments:
         if not arguments.get("autocut") and "groupBy" not in arguments:  # these pages have their own warnings
-            server_faults.KEYWORD_PAGE.warn(request.name)
+            server.warn_of(server_faults.KEYWORD_PAGE, request.name)
     elif "hybrid" in arguments and offset + limit > server_faults.HYBRID_RESULTS:
-        server_faults.HYBRID_PAGE.warn(request.name)
+        server.warn_of(server_faults.HYBRID_PAGE, request.name)
 
 
 def depth_searches(classes: Classes, check_end: CheckEnd | None = None) -> list[DepthSearch]:

@@ -81,7 +81,7 @@ def warn_if_capped(server: LookUps, class_name: str, arguments: Mapping[str, Any
     else:
         reached = [count] if count == DEFAULT_RESCORE_LIMIT else []
     if reached and not (yield from _covers_all_objects(server, arguments.get("where"), max(count, min(reached)))):
-        server_faults.RESCORE_LIMIT.warn(class_name, reached[0])
+        server.warn_of(server_faults.RESCORE_LIMIT, class_name, reached[0])
 
 
 def _covers_all_objects(server: LookUps, where: JsonObject | None, reach: int) -> StageFlow[bool]:

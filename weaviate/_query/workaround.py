@@ -40,7 +40,7 @@ class Workaround(Generic[Request, Answer]):
     name: ClassVar[str]
     """The subject of the workaround, for the log and for warnings."""
     fault: ClassVar[Fault | None] = None
-    """The server bug, which lists the affected versions. None means that the workaround runs on all versions."""
+    """The server bug, whose versions turn the workaround on and off. Every optional workaround has one."""
     kinds: ClassVar[frozenset[Kind]]
     """The kinds of `ClassRequest` that the workaround takes."""
     triggers: ClassVar[frozenset[str]] = frozenset()
@@ -69,7 +69,7 @@ class Workaround(Generic[Request, Answer]):
         The default is for a bug without a remedy. It warns of `fault`, and sends the request unchanged.
         """
         if self.fault is not None:
-            self.fault.warn(self.server.class_name)
+            self.server.warn_of(self.fault, self.server.class_name)
         answer: Answer = yield request
         return answer
 

@@ -43,7 +43,7 @@ class HybridCount(Workaround):
         else:  # without the count of all objects, the answer does not show if the limit was reached
             may_be_cut = bool(rows)
         if may_be_cut:
-            server_faults.HYBRID_COUNT.warn(request.class_name)
+            self.server.warn_of(server_faults.HYBRID_COUNT, request.class_name)
         return rows
 
 
@@ -67,7 +67,7 @@ class ManyGroups(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         rows = yield from rows_of(request)
         if len(rows) >= server_faults.DEFAULT_GROUPS:
-            server_faults.GROUP_LIMIT.warn(request.class_name)
+            self.server.warn_of(server_faults.GROUP_LIMIT, request.class_name)
         return rows
 
 
@@ -96,7 +96,7 @@ class CountsOfShards(Workaround):
         for property_key, key, limit in _top_occurrences(request):
             is_cut = is_cut or any(len(section(row, property_key).get(key) or ()) > limit for row in rows)
         if is_cut:
-            server_faults.COUNTS_OF_SHARDS.warn(request.class_name)
+            self.server.warn_of(server_faults.COUNTS_OF_SHARDS, request.class_name)
         return rows
 
 

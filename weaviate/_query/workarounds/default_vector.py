@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
+from weaviate._core.server_faults import EMPTY_VECTOR
 from weaviate._query.staged_query import StagedQuery, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate.search.answer_vectors import objects_at
@@ -37,6 +38,7 @@ class DefaultVector(Workaround[StagedQuery, JsonObject]):
     """
 
     name = "a vector named default"
+    fault = EMPTY_VECTOR
     triggers = frozenset({"vector"})
 
     def applies(self, query: StagedQuery) -> bool:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
+from weaviate._core.server_faults import WHOLE_DISTANCE
 from weaviate._query.class_request import ADDITIONAL, OWN_UUID, merged_roots
 from weaviate._query.separate_searches import FailedRequestError, SeparateSearch, answer_without
 from weaviate._query.staged_query import StagedQuery, answer_to
@@ -53,6 +54,7 @@ class WholeDistance(Workaround[StagedQuery, JsonObject]):
     """
 
     name = "a search within a distance, or its modules"
+    fault = WHOLE_DISTANCE
     triggers = frozenset({"certainty", "distance", "hybrid"})
 
     def applies(self, query: StagedQuery) -> bool:

@@ -78,7 +78,7 @@ class GeoFilter(Workaround):
             if is_negated and request.kind == "Write":
                 excluded.append((area, may_be_cut_off))
             elif may_be_cut_off:
-                server_faults.GEO_LIMIT.warn(property_of(area))
+                self.server.warn_of(server_faults.GEO_LIMIT, property_of(area))
         where: JsonObject = replaced(request.where, replacements)
         for area, may_be_cut_off in excluded:
             outside = combined("And", where, combined("Not", replaced(area, replacements)))

@@ -117,7 +117,9 @@ class OtherTexts(Workaround):
             return False
         given = ", ".join(map(repr, sorted(text.values)))
         advice = _ADVICE_FOR_LIKE if text.clause["operator"] == "Like" else _ADVICE
-        server_faults.OTHER_TEXTS.warn(self.server.class_name, verb, ".".join(text.path), other, given, advice)
+        self.server.warn_of(
+            server_faults.OTHER_TEXTS, self.server.class_name, verb, ".".join(text.path), other, given, advice
+        )
         return True
 
 

@@ -116,7 +116,7 @@ class KeywordGroups(Workaround):
             return rows
         if _can_group(request, property_):
             return (yield from self._group_in_client(request, property_))
-        server_faults.KEYWORD_GROUPS.warn(name)
+        self.server.warn_of(server_faults.KEYWORD_GROUPS, name)
         return rows
 
     def _no_groups(self, request: ClassRequest, definition: JsonObject, name: str) -> WorkaroundFlow:
@@ -124,7 +124,7 @@ class KeywordGroups(Workaround):
         unknown = "" if name in properties_by_name(definition) else name
         free = parsed_fields(f"{unknown} _additional {{ id }}")
         yield from rows_of(request.with_fields(free).keeping("tenant").changed(limit=1))
-        server_faults.KEYWORD_GROUPS.warn(name)
+        self.server.warn_of(server_faults.KEYWORD_GROUPS, name)
         return []
 
     def _may_have_results(self, request: ClassRequest) -> StageFlow[bool]:
@@ -151,7 +151,7 @@ class KeywordGroups(Workaround):
         if property_["dataType"][0] in {"int", "int[]"} and not self.server.connection.apis.has_search_messages:
             values = [value for row in results for value in listed(row.get(name))]
             if None in values or (results and not values and property_["dataType"] == ["int"]):
-                server_faults.GROUPS_OF_LARGE_INTS.warn(name)
+                self.server.warn_of(server_faults.GROUPS_OF_LARGE_INTS, name)
         if is_reference(property_) and results and not any(row.get(name) for row in results):
             Warnings.groups_without_targets(name)
         return results

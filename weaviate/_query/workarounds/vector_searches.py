@@ -63,10 +63,10 @@ class HybridAggregate(Workaround):
         return "hybrid" in request.arguments and request.arguments["hybrid"].get("alpha") != 1
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        if request.where is not None and self.server.has(server_faults.HYBRID_FILTER):
-            server_faults.HYBRID_FILTER.warn(request.class_name)
-        if request.arguments["hybrid"].get("properties") and self.server.has(server_faults.HYBRID_PROPERTIES):
-            server_faults.HYBRID_PROPERTIES.warn(request.class_name)
+        if request.where is not None:
+            self.server.warn_of(server_faults.HYBRID_FILTER, request.class_name)
+        if request.arguments["hybrid"].get("properties"):
+            self.server.warn_of(server_faults.HYBRID_PROPERTIES, request.class_name)
         return rows_of(request)
 
 
@@ -104,7 +104,7 @@ class OpenDistance(Workaround):
         rows = yield from rows_of(limited)
         count = yield from _count_found(self.server, limited, rows, (_COUNT, "count"))
         if count >= MOST_RESULTS:
-            server_faults.OPEN_DISTANCE.warn(request.class_name, MOST_RESULTS)
+            self.server.warn_of(server_faults.OPEN_DISTANCE, request.class_name, MOST_RESULTS)
         else:
             yield from warn_if_capped(self.server, request.class_name, limited.arguments, count)
         return rows

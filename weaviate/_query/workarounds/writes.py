@@ -245,7 +245,7 @@ class OldWords(Workaround):
             for name in self._scanned_texts(request):
                 item = properties.get(name, {})
                 if item.get("indexSearchable") and not item.get("indexFilterable"):
-                    server_faults.OLD_WORDS.warn(name)
+                    self.server.warn_of(server_faults.OLD_WORDS, name)
         return (yield from rows_of(request))
 
     def _scanned_texts(self, request: ClassRequest) -> list[str]:

@@ -51,7 +51,7 @@ def aggregate(
         and path[0] in collection.references
         and any(each.properties.get(path[0]) for each in objects)
     ):
-        server.store.faults.append(server_faults.GROUP_BY_REFERENCE.about(path[0]))
+        server.store.faults.append((server_faults.GROUP_BY_REFERENCE, path[0]))
     return [
         ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))

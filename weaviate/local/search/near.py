@@ -159,14 +159,16 @@ class VectorSearch:
         """Return True for a distance within the threshold."""
         return self.within is None or distance <= self.within + ROUNDING
 
-    def faults(self, count: int, allowed: AbstractSet[int] | None) -> list[str]:
+    def faults(self, count: int, allowed: AbstractSet[int] | None) -> list[server_faults.Occurrence]:
         """Return the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
-        left_out = [server_faults.MISSING_VECTOR.about(name, self.method) for name in sorted(self.lacking)]
+        left_out: list[server_faults.Occurrence] = [
+            (server_faults.MISSING_VECTOR, name, self.method) for name in sorted(self.lacking)
+        ]
         if allowed is not None and len(allowed) < server_faults.HFRESH_EXACT_MATCHES:
             return left_out
         limits = [rescore_limit(self.collection.vector_indexes[name]) for name in self.names]
         return left_out + [
-            server_faults.RESCORE_LIMIT.about(self.collection.name, each) for each in limits if each and count > each
+            (server_faults.RESCORE_LIMIT, self.collection.name, each) for each in limits if each and count > each
         ]
 
     def unlimited(self) -> VectorSearch:

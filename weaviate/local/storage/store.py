@@ -15,6 +15,8 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Generator, Iterable, Mapping
 
+    from weaviate._core.server_faults import Occurrence
+
 
 class Journal:
     """The interface for persisting changes. This base class is for in-memory data, and records nothing."""
@@ -82,8 +84,8 @@ class Store:
         """The number of clients that have the file of this store open."""
         self.refusal = ""
         """The reason why this store can't be used anymore, or "" while it is usable."""
-        self.faults: list[str] = []
-        """Descriptions of the bugs that a real server would hit in the current request."""
+        self.faults: list[Occurrence] = []
+        """The bugs that a real server would hit in the current request."""
         self.next_expiry = 0
         """The earliest time at which a request deletes expired objects again, in milliseconds."""
 
