@@ -25,8 +25,8 @@ from weaviate.batch.outcomes import (
     count_references,
     has_object,
     item_results,
+    outdated,
     reference_of,
-    rejected_items,
     unloaded_classes,
 )
 from weaviate.batch.payloads import is_message
@@ -169,6 +169,8 @@ class Delivery:
         chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
         while chunks:
             chunk = chunks.pop()
+            if any(item.attempts > 1 for item in chunk.items):
+                self._queue.mark_failed(outdated(items), "not sent again: a later object with its uuid was stored")
             yield from self._pace(chunk)
             chunk.items = _in_flight(chunk.items)
             following: list[Chunk] = []
@@ -282,7 +284,9 @@ class Delivery:
         answers = yield from silence.corrected(answers)
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _mark_doubtful([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
-        rejected = rejected_items(answers)
+        rejected = {item: reason for item, _, reason in answers if reason is not None}
+        for item in outdated(chunk.items):
+            rejected.pop(item, None)
         halved = {item: rejected.pop(item) for item in self._rejections.refused_together(rejected)}
         unloaded = yield from unloaded_classes(self._connection, rejected)
         again = self._rejections.worth_repeating(rejected, chunk.rejections, unloaded)
@@ -486,10 +490,17 @@ class Delivery:
         by then are sent again. If several objects have the same uuid and any is not found, all objects with that uuid
         are sent again, so that the last object wins.
         """
+        yield from self._wait_until_final(objects)
         end = self._end_of_look_ups()
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)
         missing = {item.key for item, stored in zip(objects, found, strict=True) if not stored}
         self._mark_found([item for item in objects if item.key not in missing])
+
+    def _wait_until_final(self, items: list[Item]) -> Steps[None]:
+        """Wait until no late write can overwrite these items. Before that, finding them proves nothing."""
+        now = self._connection.clock()
+        if ends := self._queue.late.threatened(items, now, by_duplicates=False):
+            yield from self._pause(max(ends.values()) - now)
 
     def _end_of_look_ups(self) -> float:
         return self._connection.clock() + min(
@@ -532,7 +543,8 @@ class Delivery:
         Equal references are counted: if the server has one copy, only one item is marked. With `may_be_doubled=True`, a
         resent reference fails if the server has more copies than this delivery contains.
         """
-        if not items:
+        yield from self._wait_until_final(items)
+        if not _in_flight(items):
             return
         connection = self._limited_connection(self._until)
         left = yield from count_references(connection, items, self._settings.consistency_level)

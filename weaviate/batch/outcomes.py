@@ -5,7 +5,6 @@ from __future__ import annotations
 import threading
 from collections import Counter
 from contextlib import suppress
-from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import property_name_of, target_of
@@ -20,6 +19,7 @@ from weaviate._server.error_texts import (
     waits_for,
 )
 from weaviate._server.objects import get_object, is_stored, object_exists
+from weaviate.batch.items import STORED
 from weaviate.connect.flow import Together
 from weaviate.connect.message_api import batch_errors
 from weaviate.exceptions import WeaviateBaseError
@@ -167,14 +167,10 @@ class Rejections:
             exhausted_waits -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
 
 
-def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
-    """Return the rejected items with their error messages.
-
-    An item is left out if a later item with the same key was stored, because a retry would overwrite the later item.
-    """
-    rejected = {item: reason for item, _, reason in answers if reason is not None}
-    stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
-    return {item: reason for item, reason in rejected.items() if stored.get(item.key, 0) <= item.sequence}
+def outdated(items: Sequence[Item]) -> list[Item]:
+    """Return the objects that must not be sent again, because they would overwrite a later one that is stored."""
+    stored = {item.key: item.sequence for item in items if item.state is STORED and item.kind == "object"}
+    return [item for item in items if stored.get(item.key, 0) > item.sequence]
 
 
 def unloaded_classes(connection: BaseConnection, rejected: Mapping[Item, str]) -> Steps[set[str]]:
@@ -229,40 +225,40 @@ class LateWrites:
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._expected: dict[str | int, tuple[int, float]] = {}  # values: the sequence number, and the deadline
+        self._expected: dict[Item, float] = {}
 
     def expect(self, items: Iterable[Item], until: float) -> None:
         """Record that a timed-out request may still store these items, at any time up to `until`."""
         with self._lock:
-            self._expected |= {_late_key(item): (item.sequence, until) for item in items}
+            self._expected |= dict.fromkeys(items, until)
 
     def arrived(self, items: Iterable[Item]) -> None:
         """Stop expecting a timed-out request to store these items, because a lookup has found them on the server."""
         with self._lock:
             for item in items:
-                if self._expected.get(_late_key(item), (0, 0.0))[0] == item.sequence:
-                    del self._expected[_late_key(item)]
+                self._expected.pop(item, None)
 
-    def threatened(self, items: Iterable[Item], now: float) -> dict[Item, float]:
-        """Return the items that an earlier, timed-out request can still duplicate or overwrite.
+    def threatened(self, items: Iterable[Item], now: float, *, by_duplicates: bool = True) -> dict[Item, float]:
+        """Return the items that an earlier, timed-out request can still overwrite, or with `by_duplicates` duplicate.
 
         Each item maps to the time after which the server is no longer expected to carry out that request.
         """
         if not self._expected:
             return {}
+        by_uuid: dict[str, list[Item]] = {}  # not by class, which may also have the name of an alias
+        threatened: dict[Item, float] = {}
         with self._lock:
-            self._expected = {key: late for key, late in self._expected.items() if late[1] > now}
-            ends = {item: self._end(item) for item in items}
-        return {item: end for item, end in ends.items() if end > now}
-
-    def _end(self, item: Item) -> float:
-        sequence, undone = self._expected.get(item.uuid, (0, -inf))
-        _, doubled = self._expected.get(item.sequence, (0, -inf))
-        return max(undone if sequence < item.sequence else -inf, doubled)
-
-
-def _late_key(item: Item) -> str | int:
-    return item.uuid if item.kind == "object" else item.sequence
+            self._expected = {late: end for late, end in self._expected.items() if end > now}
+            for late in self._expected:
+                if late.kind == "object":
+                    by_uuid.setdefault(late.uuid, []).append(late)
+            for item in items:
+                threats = [late for late in by_uuid.get(item.uuid, ()) if late.sequence < item.sequence]
+                if by_duplicates and item.kind == "reference" and item in self._expected:
+                    threats.append(item)
+                if threats:
+                    threatened[item] = max(self._expected[late] for late in threats)
+        return threatened
 
 
 def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool | None]:

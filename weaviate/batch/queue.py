@@ -64,7 +64,7 @@ class ItemQueue:
         self.last_failure = 0
         self._last_read = 0
         self.refused: dict[object, Failure] = {}
-        self._failed_uuids: dict[str, set[str]] = {}
+        self._failed_uuids: dict[tuple[str, str | None], set[str]] = {}  # class names by uuid and tenant
         self.late = LateWrites()
 
     def add(
@@ -130,7 +130,7 @@ class ItemQueue:
             failed = FailedItem(kind, class_name, uuid, tenant, payload, reason, None, 0, stored=False, index=index)
             self.expect_again([self._failed[self.add_failed(failed, keys)]])
             if kind == "object":
-                self._failed_uuids.setdefault(uuid, set()).add(class_name)
+                self._failed_uuids.setdefault((uuid, tenant), set()).add(class_name)
 
     def expect_again(self, failures: Iterable[Failure]) -> None:
         """Index these failures by their keys, so that `withdraw` finds them if their items are added again."""
@@ -307,7 +307,7 @@ class ItemQueue:
                 if item.state is not SENT:
                     continue
                 if self._failed_uuids and item.kind == "object":
-                    self._failed_uuids.get(item.uuid, set()).discard(item.class_name)
+                    self._failed_uuids.get((item.uuid, item.tenant), set()).discard(item.class_name)
                 item.state = STORED
                 del self._unfinished[item.sequence]
                 self._stored += 1
@@ -346,7 +346,7 @@ class ItemQueue:
         )
         failed = {number: Failure(failed_item, is_called_back=called_back)}
         if not unknown and item.kind == "object":
-            self._failed_uuids.setdefault(item.uuid, set()).add(item.class_name)
+            self._failed_uuids.setdefault((item.uuid, item.tenant), set()).add(item.class_name)
         item.reason = reason
         item.state = state
         del self._unfinished[item.sequence]
@@ -366,10 +366,10 @@ class ItemQueue:
         if not self._failed_uuids:
             return None
         with self._lock:
-            if reference.class_name in self._failed_uuids.get(reference.uuid, ()):
+            if reference.class_name in self._failed_uuids.get((reference.uuid, reference.tenant), ()):
                 return f"{reference.class_name} {reference.uuid}"
             class_name, uuid = reference.target or (None, "")
-            classes = self._failed_uuids.get(uuid)
+            classes = self._failed_uuids.get((uuid, reference.tenant)) or self._failed_uuids.get((uuid, None))
             if classes and (class_name is None or class_name in classes):
                 return f"{class_name or min(classes)} {uuid}"
         return None
