@@ -106,6 +106,20 @@ def test_a_test_lets_objects_expire_by_moving_the_clock(client, monkeypatch, sta
     assert client.query.aggregate(memory).with_meta_count().do()[0].count == 1
 
 
+@pytest.mark.parametrize(("start", "living"), [("_creationTimeUnix", []), ("_lastUpdateTimeUnix", [1])])
+def test_an_update_extends_a_life_only_if_that_starts_at_the_last_update(start, living):
+    seconds = 1_500_000_000
+    client = weaviate.Client("http://localhost:8080", transport=LocalTransport(now=lambda: 1000 * seconds))
+    memory = create(client, start, 90)
+    store(client, memory, range(2))
+
+    seconds += 60
+    client.data_object.update({"text": "tide"}, memory.__collection__, uuid_of(1))
+    seconds += 60
+
+    assert numbers(client.query.get(memory).do()) == living
+
+
 def test_the_client_follows_the_clock_of_a_local_transport():
     seconds = 1_500_000_000
     client = weaviate.Client("http://localhost:8080", transport=LocalTransport(now=lambda: 1000 * seconds))

@@ -86,6 +86,10 @@ CONDITIONS = {
         'path:["publishedAt"] operator:GreaterThan valueDate:"2024-01-01T12:00:00+00:00"',
     ),
     "at least": (Article.word_count >= 3, 'path:["wordCount"] operator:GreaterThanEqual valueInt:3'),
+    "an item is less": (Article.pages < 3, 'path:["pages"] operator:LessThan valueInt:3'),
+    "an item is at most": (Article.pages <= 3, 'path:["pages"] operator:LessThanEqual valueInt:3'),
+    "an item is greater": (Article.pages > 3, 'path:["pages"] operator:GreaterThan valueInt:3'),
+    "an item is at least": (Article.pages >= 3, 'path:["pages"] operator:GreaterThanEqual valueInt:3'),
     "boolean": (Article.published == True, 'path:["published"] operator:Equal valueBoolean:true'),  # noqa: E712
     "uuid": (Article.doi == uuid.UUID(UUID), f'path:["doi"] operator:Equal valueText:"{UUID}"'),
     "like": (Article.title.like("a*"), 'path:["title"] operator:Like valueText:"a*"'),

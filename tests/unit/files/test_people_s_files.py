@@ -82,6 +82,10 @@ def test_the_same_objects_as_from_a_clean_file(stored, name, content):
     assert stored(name, content) == [WAVES, SALT]
 
 
+def test_a_given_separator_wins_over_the_line_that_names_one(stored):
+    assert stored("stock.csv", "sep=;\ntitle|price\nWaves|12.5\n", separator="|") == [WAVES]
+
+
 def test_excel_files(client, tmp_path, caplog):
     frame = pd.DataFrame(
         {"Title": ["Waves"], "Page Count": [90], "price": [12.5], "printedAt": [pd.Timestamp("2024-03-25")]}

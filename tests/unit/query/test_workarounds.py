@@ -181,6 +181,15 @@ def test_a_query_that_fails_itself_has_its_own_errors_and_no_warning(server):
     assert query.do()["errors"][0]["message"] == plain.do()["errors"][0]["message"]
 
 
+def test_a_late_page_of_a_sort_has_its_objects(server):
+    client = server.client()
+    client.batch.import_objects([{"n": n, "price": 100 + n} for n in range(3, 60)], "Offer")
+
+    page = QUERIES["ascending"](client.query).with_offset(30).with_limit(2).do()
+
+    assert numbers(page) == [30, 31]
+
+
 def test_the_class_is_read_without_the_leader(server):
     QUERIES["ascending"](server.client().query).do()
 

@@ -1,0 +1,178 @@
+"""A delete or an update by a filter changes the objects that the filter means, and no others."""
+
+import pytest
+
+from tests.support.definitions import uid
+from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
+from tests.support.stand_ins import answer
+from weaviate.exceptions import QueryValueError, WeaviateQueryError
+
+pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+
+FIRST = where("n", "Equal", 0)
+LATER = where("n", "GreaterThan", 1)
+SEA = where("text", "Equal", "sea")
+IN_EMPTY_LIST = {"path": ["n"], "operator": "ContainsAny", "valueInt": []}
+
+
+@pytest.fixture
+def notes():
+    return Notes(["sea", "deep sea", "sea", "salt"])
+
+
+MATCHING_EVERYTHING = {
+    "Not": negated(IN_EMPTY_LIST),
+    "Or in Not": negated(any_of(IN_EMPTY_LIST, where("n", "Equal", 9))),
+    "And in Or in Not": negated(any_of(all_of(FIRST, IN_EMPTY_LIST))),
+    "Not in And": all_of(negated(IN_EMPTY_LIST)),
+    "ContainsAll": IN_EMPTY_LIST | {"operator": "ContainsAll"},
+    "ContainsNone": any_of(IN_EMPTY_LIST | {"operator": "ContainsNone"}),
+    "no operands": all_of(),
+}
+
+
+@each_write
+@pytest.mark.parametrize("name", MATCHING_EVERYTHING)
+def test_an_empty_list_that_would_match_everything_is_refused(notes, write, name):
+    with pytest.raises(QueryValueError, match="^where.*empty"):
+        write(notes, MATCHING_EVERYTHING[name])
+
+    assert not notes.requests
+
+
+def test_an_unknown_key_does_not_hide_an_empty_list(notes):
+    with pytest.raises(QueryValueError, match=r"^where\.operands\[0\]: Not ContainsAny"):
+        notes.delete(negated(IN_EMPTY_LIST | {"comment": "to keep"}))
+
+
+@each_write
+def test_any_of_an_empty_list_matches_nothing(notes, write):
+    assert write(notes, IN_EMPTY_LIST) == []
+    assert write(notes, any_of(IN_EMPTY_LIST, FIRST)) == [0]
+
+
+@each_write
+@pytest.mark.parametrize("key", ["operand", "OPERANDS", "valeInt"])
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_a_misspelled_key_is_refused(notes, write, key, is_nested):
+    wrong = LATER | {key: [FIRST]}
+
+    with pytest.raises(QueryValueError, match=f"where.*{key}"):
+        write(notes, any_of(negated(wrong), FIRST, FIRST) if is_nested else wrong)
+
+    assert not notes.requests
+
+
+@each_write
+@pytest.mark.parametrize(
+    "given", [None, {}, [], "", False, all_of({}), all_of(None), FIRST | {"operator": "And"}], ids=str
+)
+def test_a_filter_that_says_nothing_is_refused(notes, write, given):
+    with pytest.raises((TypeError, WeaviateQueryError), match="where"):
+        write(notes, given)
+
+    assert not notes.requests
+
+
+@each_write
+@pytest.mark.parametrize("flag", ["dry_run", "exact"])
+def test_a_flag_must_be_a_bool(notes, write, flag):
+    with pytest.raises(TypeError, match=f"^{flag} must"):
+        write(notes, FIRST, **{flag: None})
+
+
+ROWS = [{"id": uid(0), "n": 9}]
+
+
+@pytest.mark.parametrize(
+    ("changes", "options", "text"),
+    [
+        ({"n": 9}, {}, "say which objects"),
+        ({"n": 9}, {"all_objects": "no"}, "^all_objects must"),
+        ({"n": 9}, {"where": FIRST, "all_objects": True}, "together"),
+        ({"n": 9}, {"all_objects": True, "uuid": "n"}, "are for rows"),
+        ({"n": 9}, {"where": FIRST, "upsert": True}, "are for rows"),
+        ({"n": 9}, {"all_objects": True, "wher": FIRST}, "wher.*where"),
+        ({"n": 9}, {"where": FIRST, "parallel": 0}, "^parallel must"),
+        ({"n": 9}, {"where": FIRST, "tenant": 1}, "^tenant must"),
+        ({"n": object()}, {"where": FIRST}, "object"),
+        ({}, {"where": FIRST}, "changes is empty"),
+        (ROWS, {"where": FIRST}, "one dict of new values, list was"),
+        (ROWS, {"all_objects": True}, "one dict"),
+        (ROWS, {"exact": True}, "rows find their objects"),
+        (b"rows", {}, "changes must be a dict"),
+    ],
+)
+def test_an_update_with_unclear_arguments_changes_nothing(notes, changes, options, text):
+    with pytest.raises((TypeError, ValueError), match=text):
+        notes.client.batch.update_objects("Note", changes, **{"tenant": "a"} | options)
+
+    assert notes.changed() == []
+
+
+def test_an_update_reaches_its_rows_or_all_objects_of_its_tenant(notes):
+    notes.client.batch.update_objects("Note", ROWS, tenant="a", upsert=True, parallel=1)
+    assert notes.changed() == [0]
+
+    assert notes.update(None, all_objects=True) == [0, 1, 2, 3]
+
+
+@pytest.mark.parametrize("route", ["graphql", "search", "key of a tenant"])
+@pytest.mark.parametrize("options", [{}, {"all": True}, {"exact": True}, {"exact": True, "all": True}], ids=str)
+def test_a_dry_run_deletes_nothing_and_counts_what_the_delete_removes(route, options):
+    notes = Notes(["sea", "salt"], query_api="graphql" if route == "graphql" else "search")
+    if route == "key of a tenant":
+        notes.answers["/v1/batch/objects"] = answer(403)
+
+    assert notes.delete(SEA, dry_run=True, **options) == []
+    preview = notes.result
+    assert notes.delete(SEA, **options) == [0]
+
+    for result, is_dry in (preview, True), (notes.result, False):
+        assert (result["dryRun"], result["match"]["where"]["valueText"]) == (is_dry, "sea")
+        assert [result["results"][key] for key in ("matches", "successful", "failed")] == [1, not is_dry, 0]
+
+
+def test_a_dry_run_updates_nothing(notes):
+    assert notes.update(LATER, dry_run=True) == []
+    notes.client.batch.update_objects("Note", ROWS, tenant="a", dry_run=True)
+
+    assert notes.changed() == []
+
+
+EXACT = {
+    "Equal": (SEA, [0, 2]),
+    "NotEqual": (where("text", "NotEqual", "sea"), [1, 3]),
+    "ContainsAny": (where("text", "ContainsAny", ["deep", "salt"]), [3]),
+    "ContainsAll": (where("text", "ContainsAll", ["deep sea", "sea"]), []),
+    "ContainsNone": (where("text", "ContainsNone", ["sea", "salt"]), [1]),
+    "Not": (negated(SEA), [1, 3]),
+    "Not twice": (negated(negated(SEA)), [0, 2]),
+    "And": (all_of(SEA, LATER), [2]),
+    "Or": (any_of(SEA, LATER), [0, 2, 3]),
+    "And in Not": (negated(all_of(SEA, LATER)), [0, 1, 3]),
+    "Or in Not": (negated(any_of(SEA, LATER)), [1]),
+    "two texts": (any_of(all_of(SEA, LATER), all_of(negated(SEA), negated(LATER))), [1, 2]),
+    "only texts": (any_of(SEA, where("text", "Equal", "salt")), [0, 2, 3]),
+    "no text": (LATER, [2, 3]),
+}
+
+
+@each_write
+@pytest.mark.parametrize(("given", "meant"), EXACT.values(), ids=EXACT)
+def test_an_exact_write_compares_whole_texts(notes, write, given, meant):
+    assert write(notes, given, exact=True) == meant
+
+
+@each_write
+def test_another_write_warns_of_other_texts_before_it_changes_them(notes, write):
+    with pytest.raises(UserWarning, match="exact=True"):
+        write(notes, SEA)
+
+    assert notes.changed() == []
+
+
+def test_an_exact_delete_spares_an_object_that_has_just_been_changed(notes):
+    notes.before_delete_of(uid(2), lambda: notes.put(2, "salt"))
+
+    assert notes.delete(SEA, exact=True) == [0]
