@@ -169,8 +169,6 @@ class Delivery:
         chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
         while chunks:
             chunk = chunks.pop()
-            if any(item.attempts > 1 for item in chunk.items):
-                self._queue.mark_failed(outdated(items), "not sent again: a later object with its uuid was stored")
             yield from self._pace(chunk)
             chunk.items = _in_flight(chunk.items)
             following: list[Chunk] = []
@@ -197,7 +195,10 @@ class Delivery:
 
     def _prepare(self, chunk: Chunk) -> Steps[None]:
         """Make the lookups that are needed before a chunk is sent, and remove the items that must not be sent."""
-        if chunk.check_at is not None:
+        if chunk.items[0].attempts > 1:
+            self._queue.mark_failed(outdated(self._items), "not sent again: a later object with its uuid was stored")
+            chunk.items = _in_flight(chunk.items)
+        if chunk.items and chunk.check_at is not None:
             yield from self._check_late_writes(chunk, chunk.check_at)
         if chunk.items and chunk.items[0].kind == "reference":
             yield from self._drop_references(chunk)
