@@ -216,7 +216,7 @@ class RowImport:
         if (given := self.request.given_vectors).by_name:
             pairs = zip(read.numbers, read.entries, strict=True)
             read.entries = [(values, uuid, given.of_row(number, own)) for number, (values, uuid, own) in pairs]
-        for note in destination.plan.decimals.notes.values():
+        for note in (*destination.plan.decimals.notes.values(), *destination.plan.empty_notes.values()):
             self.planner.say(note)
         if not destination.class_name:
             unknown = ValueError("the class is unknown: give --class")

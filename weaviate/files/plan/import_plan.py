@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, has_only_default_vector, properties_by_name
 from weaviate._core.uuids import is_uuid
-from weaviate.files.import_report import FileError, RepeatedKeys
+from weaviate.files.import_report import FileError, Note, RepeatedKeys
 from weaviate.files.plan.decimal_marks import DecimalMarks
 from weaviate.files.plan.row_edits import RowEdits
 from weaviate.files.sources.base_source import ASSIGNED_ID
@@ -26,6 +26,7 @@ from weaviate.files.values.column_names import (
 )
 from weaviate.files.values.column_survey import CellSurvey, ColumnSurvey
 from weaviate.files.values.conversions import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR, named_vectors
+from weaviate.files.values.empty_values import is_empty, is_empty_list
 from weaviate.files.values.type_inference import ValueType
 from weaviate.types import is_list_or_tuple, is_mapping
 
@@ -45,6 +46,9 @@ MIXED = "Strings and other values, imported as text."
 
 Later imports convert numbers from dicts and dataframes to strings only for a property with this description.
 """
+
+WAS_EMPTY = "Imported as text, because the column was empty."
+"""The description of a text property whose type no value has decided. Later imports report numbers and dates in it."""
 
 _MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
 
@@ -83,6 +87,8 @@ class ImportPlan:
         """The levels of a dataframe's index that are left out, because they can't be stored in the class."""
         self.inferred: set[str] = set()
         """The properties whose data types come from the rows, and not from the user."""
+        self.empty_notes: dict[str, Note] = {}
+        """A note on the first empty value that was left out of each column."""
         self.derives_uuids = False
         """True if the key column has other values than uuids, so that uuids are derived from them."""
         self.drops_database_null = False
@@ -165,6 +171,7 @@ class ImportPlan:
                 column.cells = CellSurvey(
                     name, data_type, self.request.options, is_key=is_key, is_sheet=self.source.is_sheet
                 )
+                column.as_new = self._survey_as_new(name, known) if data_type == "text" and not is_key else None
             elif data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
                 column.strings = CellSurvey(name, data_type or "number", {}, is_key=is_key, is_sheet=False)
             if data_type is None and self.request.options.get("detect_types") and not self.source.has_cells:
@@ -175,6 +182,13 @@ class ImportPlan:
             if name in self.source.index:
                 column.test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "")
         return self.columns[name]
+
+    def _survey_as_new(self, name: str, known: JsonObject | None) -> CellSurvey | None:
+        """Return a survey that detects the type of a text property's cells, if the user may expect another type."""
+        if not (self.request.options.get("detect_types") or was_empty(known)):
+            return None
+        options = {**self.request.options, "detect_types": True}
+        return CellSurvey(name, None, options, is_key=False, is_sheet=self.source.is_sheet)
 
     def decide(self) -> None:
         """Choose the targets of all surveyed columns. Raises `FileError` if the source or an option is ambiguous."""
@@ -249,6 +263,24 @@ class ImportPlan:
         """Return the targets of the columns whose property the server's class lacks, by the name of the column."""
         existing = properties_by_name(self.definition or {})
         return {name: to for name, to in self.property_targets().items() if to.name and to.name not in existing}
+
+    def empty_columns(self) -> set[str]:
+        """Return the columns that get no property, because their values so far are empty, such as `{}`.
+
+        A column of empty lists is not among them: auto-schema stores it as `text[]`.
+        """
+        untyped = {name: self.columns[name].first for name, to in self.new_properties().items() if not to.data_type}
+        return {
+            name
+            for name, first in untyped.items()
+            if first is not None and is_empty(first) and not is_empty_list(first)
+        }
+
+    def note_empty(self, name: str, path: str) -> None:
+        """Record that an empty value at `path` was left out of a column."""
+        if name not in self.empty_notes:
+            text = f"empty values of {path} are left out, because {self.request.class_name} has no data type for them"
+            self.empty_notes[name] = Note(text)
 
     def fitted(self, values: JsonObject) -> JsonObject:
         """Return `values` with the Python names of a typed class replaced by the server's names.
@@ -391,6 +423,8 @@ class ImportPlan:
                 has_timestamps = detected == "text" and definition == {"dataType": ["date"]}
                 if not has_timestamps:
                     definition = {"dataType": [detected]}
+                if column.cells.is_undecided:
+                    definition = {"dataType": ["text"], "description": WAS_EMPTY}
         if definition is None:
             return Target(target, "text" if self.source.has_cells else None)
         return Target(target, definition["dataType"][0], {"name": target, **definition})
@@ -460,6 +494,11 @@ class ImportPlan:
             f"{name} -> {', '.join(map(_describe_target, targets)) or 'left out'}"
             for name, targets in self.targets.items()
         ]
+
+
+def was_empty(definition: JsonObject | None) -> bool:
+    """Return True for a text property that an import created for an empty column."""
+    return definition is not None and definition.get("description") == WAS_EMPTY
 
 
 def _describe_target(target: Target) -> str:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import NAMED_VECTOR, omit
 from weaviate._core.objects import Base64
 from weaviate.files.import_report import Note
-from weaviate.files.plan.import_plan import is_named_vectors, is_vector
+from weaviate.files.plan.import_plan import is_named_vectors, is_vector, was_empty
+from weaviate.files.values.cell_formats import is_instant
 from weaviate.files.values.column_names import KEPT_ID, renaming_notes
 from weaviate.files.values.conversions import DATABASE_NULL, shortened
 
@@ -38,12 +40,13 @@ def notes_of(plan: ImportPlan) -> list[Note]:
     hashes = [name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes]
     notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
 
-    new = plan.new_properties()
+    new = omit(plan.new_properties(), *plan.empty_columns())
     has_vectors = plan.request.vector is not None or bool(plan.vector_columns())
     for name, target in new.items():
         if note := _note_on_new_property(plan, name, target, has_vectors=has_vectors):
             notes.append(note)
     notes += _notes_on_nulls(plan, kept)
+    notes += _notes_on_text_properties(plan, kept)
     notes += _notes_on_bytes(plan, kept)
     reports_new_properties = not plan.is_closed if plan.request.patches else plan.source.is_file
     if reports_new_properties:
@@ -113,6 +116,23 @@ def _note_on_mixed_types(name: str, strings: Collection[str]) -> Note:
         return Note(text)
     (odd,) = strings
     return Note(f"{text}. If {shortened(odd)} means no value", "null", odd)
+
+
+def _notes_on_text_properties(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    """Return a note for each column of numbers, dates or the like that an existing property stores as text."""
+    notes: list[Note] = []
+    for name, target in kept.items():
+        column = plan.columns[name]
+        found: list[str] = []
+        if column.as_new:
+            found = [data_type for data_type in map(column.as_new.data_type, ".,") if data_type != "text"]
+        elif was_empty(target.definition) and (isinstance(column.first, date) or is_instant(str(column.first))):
+            found = ["date"]
+        if found:
+            cause = "was empty in an earlier import" if was_empty(target.definition) else "is a text property"
+            text = f"{name} has {found[0]} values, which are stored as text, because {target.name} {cause}"
+            notes.append(Note(f"{text}. To sort and compare them, import into a class in which its type is {found[0]}"))
+    return notes
 
 
 def _notes_on_bytes(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:

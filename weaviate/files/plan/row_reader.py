@@ -17,6 +17,7 @@ from weaviate.files.plan.row_uuids import RowUuids
 from weaviate.files.plan.value_reader import InnerValueReader, ValueReader
 from weaviate.files.sources.base_source import ROW_ERRORS
 from weaviate.files.values.column_names import ALL_NAMED, UUID_COLUMN
+from weaviate.files.values.empty_values import is_empty
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -238,6 +239,7 @@ class Destination:
         """All columns of the plan, including those that have had no value so far."""
         self.planned: set[Any] = set()
         """The columns whose targets are decided."""
+        self._empty = set[str]()  # columns that are planned again when they get a value with content
         self.renumbers = False
         """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
         self.spellings: Spellings | None = None
@@ -254,7 +256,8 @@ class Destination:
         for row in part.rows:
             if row.__class__ is dict and not planned.issuperset(row):
                 for name in row.keys() - planned:
-                    if isinstance(name, str) and (row[name] is not None or name not in self.seen):
+                    has_value = not is_empty(row[name]) if name in self._empty else row[name] is not None
+                    if isinstance(name, str) and (has_value or name not in self.seen):
                         return False
         return True
 
@@ -268,6 +271,8 @@ class Destination:
         self.planned = {
             name for name, column in plan.columns.items() if column.first is not None or plan.source.has_cells
         }
+        self._empty = plan.empty_columns() if plan.source.is_cut else set()
+        self.planned -= self._empty
         self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
 
 

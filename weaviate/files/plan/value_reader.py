@@ -29,6 +29,7 @@ from weaviate.files.values.conversions import (
     references,
     shortened,
 )
+from weaviate.files.values.empty_values import OBJECT_TYPES, EmptyValues, is_empty, is_empty_list
 from weaviate.files.values.type_inference import with_strings
 
 if TYPE_CHECKING:
@@ -133,6 +134,20 @@ class ValueReader:
         if self._has_cells:
             read = self._converter(name, target, kind)
             return self._checked_cells(name, target, read) if self._plan.source.is_cut else read
+        read = self._value_reader(name, target, kind)
+        if _is_other_container(kind, target.data_type) and not self._plan.is_hidden:
+            return partial(self._unless_empty, name, read)
+        return read
+
+    def _unless_empty(self, name: str, read: Reader | None, value: Any) -> Any:
+        """Read a value that does not fit its property. If it is empty, it is missing, and does not fail its row."""
+        if is_empty(value):
+            self._plan.note_empty(name, name)
+            return None
+        return read(value) if read else value
+
+    def _value_reader(self, name: str, target: Target, kind: type) -> Reader | None:
+        """Return the function that converts or checks values that are not cells, or None if none is needed."""
         as_text = None if str in kind.__mro__ else self._text_writer(name, target)
         if target.name in self._inferred:
             return self._checked_values(name, target, kind, as_text)
@@ -225,7 +240,8 @@ class InnerValueReader:
             if target.name in plan.properties and target.name not in inferred
             if target.definition and has_fields(target.definition)
         }
-        self.is_needed = bool(self.references or self._typed_objects or self._nested_readers)
+        self._empty_values = _empty_values(plan)
+        self.is_needed = bool(self.references or self._typed_objects or self._nested_readers or self._empty_values)
 
     def convert(self, values: JsonObject) -> None:
         """Replace the cross-references and nested objects in `values` with their converted forms."""
@@ -234,6 +250,13 @@ class InnerValueReader:
         values |= self._plan.fitted({name: values[name] for name in self._typed_objects & values.keys()})
         for name in self._nested_readers.keys() & values.keys():
             values[name] = self._nested_readers[name].read(values[name], name)
+        for name in self._empty_values.keys() & values.keys():
+            report = partial(self._plan.note_empty, name)
+            if self._empty_values[name].leaves_out(values[name]):
+                report(name)
+                del values[name]
+            else:
+                values[name] = self._empty_values[name].pruned(values[name], name, report)
 
     def _read_references(self, value: Any, classes: list[str]) -> list[Any]:
         """Return a value as a list of cross-references to `classes`.
@@ -246,6 +269,31 @@ class InnerValueReader:
         if exported and exported[0]["class"] not in classes and class_name in classes:
             return retargeted(found, exported[0]["class"], class_name)
         return found
+
+
+def _is_other_container(kind: type, data_type: str | None) -> bool:
+    """Return True if `kind` is a list or a dict, and a property of this data type can't store an empty one."""
+    if data_type is None or data_type not in PRIMITIVE_TYPES:
+        return False
+    return data_type != "object" if kind is dict else kind in {list, tuple} and not data_type.endswith("[]")
+
+
+def _empty_values(plan: ImportPlan) -> dict[str, EmptyValues]:
+    """Return the rules for the empty values of each property that may have nested objects.
+
+    There are none if the client can't read the class, which may have a type for any value, or if rows must fail for
+    names that the class lacks.
+    """
+    if plan.is_hidden or plan.is_closed:
+        return {}
+    found = {plan.names.property_of(name) or name: EmptyValues({}) for name in plan.empty_columns()}
+    for name, target in plan.property_targets().items():
+        values = plan.columns[name].values
+        if target.name and target.definition and target.data_type in OBJECT_TYPES:
+            found[target.name] = EmptyValues(target.definition, values.definition() if values else None)
+        elif target.name and not target.data_type and is_empty_list(plan.columns[name].first):
+            found[target.name] = EmptyValues({"dataType": ["text[]"]})  # as auto-schema stores it
+    return found
 
 
 def _notation(plan: ImportPlan, name: str) -> Notation:

@@ -60,6 +60,8 @@ class ColumnSurvey:
         self.strings: CellSurvey | None = None
         self.detection: CellSurvey | None = None
         """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
+        self.as_new: CellSurvey | None = None
+        """Finds the type that the cells of a text property would get in a new property."""
         self._has_strings = False
         self.some_strings: set[str] = set()
         """The distinct strings of a column whose type is inferred. They are collected only until there are two."""
@@ -128,6 +130,8 @@ class ColumnSurvey:
             self.values.add([cell for cell in cells if cell and cell != DATABASE_NULL])
         if self.cells is not None:
             self.cells.add(lines, cells)
+        if self.as_new is not None:
+            self.as_new.add(lines, cells)
         if self.repeats:
             self.repeats.add(cells)
 
@@ -173,6 +177,11 @@ class CellSurvey:
     def is_number(self) -> bool:
         """Return True if the column is read as numbers."""
         return self._data_type in NUMBER_TYPES or bool(self._number_marks)
+
+    @property
+    def is_undecided(self) -> bool:
+        """Return True if the data type is detected from the cells, and none of them has a value."""
+        return bool(self._number_marks) and not self._has_values
 
     def add(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Add more cells to the survey. `lines` has the line number of each cell."""

@@ -27,6 +27,7 @@ from weaviate.files.values.cell_formats import (
     read_float,
     read_int,
 )
+from weaviate.files.values.empty_values import is_empty
 from weaviate.files.values.python_literals import read_literal
 from weaviate.files.values.type_inference import ValueType
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
@@ -397,7 +398,7 @@ def _object_test(definition: JsonObject, *, keeps_digits: bool) -> Test:
         for name, field in value.items():
             if name not in tests:
                 tests[name] = fit_test(None, keeps_digits=keeps_digits)
-            if not tests[name](field):
+            if not (tests[name](field) or is_empty(field)):
                 return False
         return True
 

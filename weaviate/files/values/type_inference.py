@@ -20,6 +20,7 @@ from weaviate._core.arguments import CANONICAL_UUID, PROPERTY_NAME, is_uuid, rfc
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.objects import Base64
 from weaviate.files.values.cell_formats import LARGEST_INT, is_instant, loses_digits
+from weaviate.files.values.empty_values import is_empty
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -62,6 +63,7 @@ class ValueType:
         self._item: ValueType | None = None
         self._fields: dict[str, ValueType] = {}
         self._has_gaps = False  # has nested nulls, or empty lists or objects, whose type auto-schema can't see
+        self._empty_kinds = {"list", "object"}  # the kinds of which only empty values were seen
         self._resembles_uuids = False
         self._may_change = False  # more values of the same Python type can change the kind
         self._has_non_strings = False
@@ -77,6 +79,8 @@ class ValueType:
             some: Sequence[Any] = (
                 values if len(types) == 1 else [value for value in values if type(value) is python_type]
             )
+            if kind in self._empty_kinds and not all(map(is_empty, some)):
+                self._empty_kinds.remove(kind)
             if kind == "string":
                 self._add_strings(some)
             elif kind == "list":
@@ -165,9 +169,9 @@ class ValueType:
     def kind(self) -> str | None:
         """Return the kind that holds all values, such as "text", "number" or "list", or None if no value was seen.
 
-        If no kind holds all values, the first kind seen wins, and rows with other kinds fail later.
+        If no kind holds all values, the first kind with content wins, and rows with other kinds fail later.
         """
-        first = next(iter(self.kinds), None)
+        first = min(self.kinds, key=lambda kind: kind in self._empty_kinds, default=None)
         if first in _SCALARS:
             is_mixed = len(self.kinds.keys() & _SCALARS) > 1 and not _STRINGS.isdisjoint(self.kinds)
             return "text" if is_mixed or self.has_long_integers else first
@@ -177,7 +181,7 @@ class ValueType:
     @property
     def _inner(self) -> list[ValueType]:
         """Return the types of the list items or of the object fields."""
-        if self._item:
+        if self._item and self.kind == "list":
             return [self._item]
         return list(self._fields.values()) if self.kind == "object" else []
 
@@ -205,7 +209,9 @@ class ValueType:
             return True
         if self._item and self._item.kind == "reference":  # auto-schema lists the target class once per reference
             return True
-        is_text = (self._item or self).kind in {"text", None}  # auto-schema chooses text for null and []
+        # Auto-schema chooses text for null and []. A nested one without a type is left out, which may leave {}.
+        kind = (self._item or self).kind
+        is_text = kind == "text" or (kind is None and not self._depth)
         return (self._has_gaps and not is_text) or any(inner.misleads for inner in self._inner)
 
     def definition(self) -> JsonObject | None:

@@ -1,0 +1,45 @@
+"""An empty value fails no row of an import, and decides no nested data type."""
+
+import pytest
+
+from tests.support.definitions import typed
+
+MISSING = "missing"
+
+
+@pytest.fixture
+def load(client, make_class):
+    """Imports values as the column `meta` of one class, and returns what is stored for them."""
+    name = make_class(*typed(position="int"))
+
+    def run(*values):
+        rows = [{"position": position, "meta": value} for position, value in enumerate(values)]
+        assert client.batch.import_objects(rows, name, uuid="position").failed == []
+        stored = {item["properties"]["position"]: item["properties"] for item in client.data_object.iterate(name)}
+        return [stored[position].get("meta", MISSING) for position in range(len(values))]
+
+    return run
+
+
+@pytest.mark.parametrize("empty", [{}, [{}], {"size": None}, {"size": []}, {"size": {}}, [None]], ids=str)
+def test_a_column_of_empty_values_leaves_its_type_to_a_later_import(load, empty):
+    assert load(empty, empty) == [MISSING, MISSING]
+    assert load({"size": 9.5}) == [{"size": 9.5}]
+
+
+@pytest.mark.parametrize("empty", [None, [], {}, [{}]], ids=str)
+def test_an_empty_field_leaves_its_type_to_a_later_import(load, empty):
+    for _ in "new property", "existing property":
+        assert load({"size": empty}, {"name": "a", "size": empty}) == [{}, {"name": "a"}]
+    assert load({"size": 9.5}) == [{"size": 9.5}]
+
+
+@pytest.mark.parametrize(("empty", "filled"), [([], {"size": 1}), ({}, ["a"]), ({}, "a"), ([], 9.5)], ids=str)
+def test_an_empty_value_of_another_type_is_missing(load, empty, filled):
+    for _ in "new property", "existing property":
+        assert load(empty, filled, empty) == [MISSING, filled, MISSING]
+
+
+@pytest.mark.parametrize("values", [[[]], [{}, {"size": 1}], [[{}, {"size": 1}]], [{"n": []}, {"n": [1]}]], ids=str)
+def test_an_empty_value_is_stored_if_it_has_a_type(load, values):
+    assert load(*values) == values

@@ -1,0 +1,88 @@
+"""Leaves out the empty values that a class has no place for.
+
+Auto-schema rejects an object that has `{}` for a new property. It creates a text property for a nested null or `[]`,
+which then rejects the numbers of later rows.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import properties_by_name
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.types import JsonObject
+
+OBJECT_TYPES = frozenset({"object", "object[]"})
+
+_SCALARS = frozenset[type]({str, int, float, bool})
+_GUESSED_FOR_EMPTY = (["text"], ["text[]"])
+_MAX_DEPTH = 20
+
+
+def is_empty(value: Any, depth: int = 0) -> bool:
+    """Return True for None, and for a list, array or dict that has only empty values, such as `[{}]`."""
+    if value.__class__ in _SCALARS or depth > _MAX_DEPTH:
+        return False
+    if is_mapping(value):
+        return all(is_empty(item, depth + 1) for item in value.values())
+    if is_list_or_tuple(value):
+        return all(is_empty(item, depth + 1) for item in value)
+    return value is None or getattr(value, "shape", None) == (0,)
+
+
+def is_empty_list(value: Any) -> bool:
+    """Return True for a list or an array without items."""
+    return not value if is_list_or_tuple(value) else getattr(value, "shape", None) == (0,)
+
+
+class EmptyValues:
+    """Knows which empty values a property can store, and removes the others from its nested objects.
+
+    `definition` is empty if the property has no data type yet. `surveyed` is the definition that the rows would give
+    it. Their new text fields count as known, because auto-schema gives these the right type even for an empty value.
+    """
+
+    def __init__(self, definition: JsonObject, surveyed: JsonObject | None = None) -> None:
+        self._data_type: str = definition["dataType"][0] if definition else ""
+        in_rows = properties_by_name(surveyed or {})
+        fields = {name: item for name, item in in_rows.items() if item["dataType"] in _GUESSED_FOR_EMPTY}
+        fields |= properties_by_name(definition)
+        self._fields = {name: EmptyValues(item, in_rows.get(name)) for name, item in fields.items()}
+
+    def leaves_out(self, value: Any) -> bool:
+        """Return True for an empty value that the property can't store, or that would decide its data type."""
+        if not is_empty(value):
+            return False
+        if value is None:
+            return not self._data_type
+        if is_mapping(value):
+            return self._data_type != "object"
+        if self._data_type == "object[]":
+            return not all(map(is_mapping, value))
+        return not (self._data_type.endswith("[]") and is_empty_list(value))
+
+    def pruned(self, value: Any, path: str, report: Callable[[str], None], parents: tuple[int, ...] = ()) -> Any:
+        """Return a copy of a value without the fields that are left out. `report` gets the path of each.
+
+        `parents` are the ids of the enclosing values, to detect cycles.
+        """
+        has_fields = not self._data_type or self._data_type in OBJECT_TYPES
+        if not has_fields or id(value) in parents or len(parents) > _MAX_DEPTH:
+            return value
+        parents += (id(value),)
+        if is_list_or_tuple(value):
+            return [self.pruned(item, path, report, parents) for item in value]
+        if not is_mapping(value) or _SCALARS.issuperset(map(type, value.values())):
+            return value
+        kept: JsonObject = {}
+        for name, item in value.items():
+            field = self._fields.get(name) or EmptyValues({})
+            if field.leaves_out(item):
+                report(f"{path}.{name}")
+            else:
+                kept[name] = field.pruned(item, f"{path}.{name}", report, parents)
+        return kept
