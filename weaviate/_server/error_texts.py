@@ -149,6 +149,13 @@ def has_too_many_classes(text: str) -> bool:
     return _has("maximum number of collections|USAGE_LIMIT_EXCEEDED", text)
 
 
+def is_upload_cut(response: Response) -> bool:
+    """Return True if the server stopped receiving a request, because the upload outlasted its --read-timeout."""
+    if response.status_code == 499:  # of the message API
+        return "context canceled" in response.text
+    return response.status_code == 400 and _has("parsing body .* read tcp .*i/o timeout", response.text)
+
+
 def is_after_storing(text: str) -> bool:
     """Return True if the server may have stored an item in spite of this error.
 

@@ -11,12 +11,14 @@ from __future__ import annotations
 import logging
 import math
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from contextlib import suppress
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._server.catalog import ClassNotLoadedError
-from weaviate._server.error_texts import LONG_WAITS, is_after_storing
+from weaviate._server.error_texts import LONG_WAITS, is_after_storing, is_upload_cut
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, may_be_stored, seconds_before
+from weaviate.batch.chunks import Chunk, Result
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, with_single_rows
 from weaviate.batch.outcomes import (
     LOOKUPS_AT_ONCE,
@@ -34,9 +36,10 @@ from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.silence import SilenceCheck
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause, Together, respond
-from weaviate.connect.message_api import may_have_stored, needs_rest
-from weaviate.connect.operations import unexpected_status
-from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
+from weaviate.connect.message_api import is_from_message_api, may_have_stored, needs_rest
+from weaviate.connect.operations import message_call, unexpected_status
+from weaviate.connect.repeatable import may_be_timeout
+from weaviate.connect.retry import SLOW_SECONDS, TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
@@ -57,8 +60,8 @@ if TYPE_CHECKING:
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
+    from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
 
     SendError: TypeAlias = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
 
@@ -69,8 +72,8 @@ _LOG = logging.getLogger("weaviate")
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 
-_SLOW_SECONDS = 10.0
-"""A connection that is lost after this many seconds counts as a timeout, because the items may have been stored."""
+_QUICK_SECONDS = 1.0
+"""A request that fails sooner than this, and before its timeouts, was not too large."""
 
 _LOOK_UP_SECONDS = 10.0
 """The time that the lookups for one request may take together, even if the read timeout is shorter."""
@@ -83,51 +86,17 @@ After twice that time, the batch checks the items that the timed-out request cou
 
 _DOUBLED = "stored twice: the server carried out a request after it had timed out and was sent again"
 
+_TIMEOUT = "If the vectorizer or the network is slow, raise timeout_config of the client, or lower batch_size"
+
+_READ_TIMEOUT = (
+    "The upload was cut off after {:.0f} s. Weaviate stops receiving after its option --read-timeout, 30 s by default: "
+    "raise it, or lower num_workers"
+)
+
 _WRITE_TIMEOUT = (
     "The connection was lost after {:.0f} s. Weaviate drops responses after its option --write-timeout, 60 s by "
     "default: send smaller batches, or raise it"
 )
-
-
-@dataclass
-class Chunk:
-    """Items that are sent in one request, with the number of retries that they have had for each kind of error.
-
-    After a gRPC message has failed, `fallback` makes the next attempt use the REST API. If `check_at` is set, the items
-    were already stored, but an earlier request that timed out may still overwrite or duplicate them. They are looked up
-    at that time.
-    """
-
-    items: list[Item]
-    timeouts: int = 0
-    connection_errors: int = 0
-    rejections: int = 0
-    saw_restart: bool = False
-    fallback: Fallback = field(default_factory=Fallback)
-    check_at: float | None = None
-
-    @property
-    def context(self) -> str:
-        """A description of the request for error messages, such as "Create objects in batch"."""
-        return f"Create {self.items[0].kind}s in batch"
-
-    def parts(self, size: int) -> list[Chunk]:
-        """Split this chunk into chunks of at most `size` items. They are in reverse order, for use as a stack."""
-        starts = reversed(range(0, len(self.items), size))
-        return [replace(self, items=self.items[start : start + size]) for start in starts]
-
-
-@dataclass
-class Result:
-    """The outcome of a `Delivery`.
-
-    `lists` has a list of final item results for each response, to pass to the callback. `by_item` has the server's
-    result for each item, by sequence number. `errors` has the errors of requests that failed for good.
-    """
-
-    lists: list[list[Any]] = field(default_factory=list[list[Any]])
-    by_item: dict[int, JsonObject] = field(default_factory=dict[int, "JsonObject"])
-    errors: list[WeaviateBaseError] = field(default_factory=list[WeaviateBaseError])
 
 
 class Delivery:
@@ -169,29 +138,33 @@ class Delivery:
         chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
         while chunks:
             chunk = chunks.pop()
+            if len(chunk.items) > 1 and chunk.check_at is None and chunk.size > self._sizer.max_bytes:
+                chunks += chunk.halves()  # another request of this size was too large
+                continue
             yield from self._pace(chunk)
             chunk.items = _in_flight(chunk.items)
-            following: list[Chunk] = []
-            lost: SendError | None = None
-            started = self._connection.clock()
-            try:
-                if chunk.items:
-                    yield from self._prepare(chunk)
-                if chunk.items:
-                    following = yield from self._send(chunk)
-            except WeaviateBaseError as error:
-                # The error may also come from the login, or from a lookup. References then stay doubtful.
-                lost = _transient_error(error)
-                if lost is None:
-                    self._give_up(chunk, error)
-            if lost is not None:
-                following = yield from self._retry(chunk, lost, self._connection.clock() - started)
+            following = (yield from self._attempt(chunk)) if chunk.items else []
             for next_chunk in following:
                 if next_chunk.check_at is None:
                     for item in next_chunk.items:
                         item.attempts += 1
             chunks += following
         return self._result
+
+    def _attempt(self, chunk: Chunk) -> Steps[list[Chunk]]:
+        """Send a chunk, and handle any error. Return the chunks that must be sent next, in reverse order."""
+        started = self._connection.clock()
+        try:
+            yield from self._prepare(chunk)
+            started = self._connection.clock()
+            return (yield from self._send(chunk)) if chunk.items else []
+        except WeaviateBaseError as error:
+            # The error may also come from the login, or from a lookup. References then stay doubtful.
+            lost = _transient_error(error)
+            if lost is None:
+                self._give_up(chunk, error)
+                return []
+        return (yield from self._retry(chunk, lost, self._connection.clock() - started))
 
     def _prepare(self, chunk: Chunk) -> Steps[None]:
         """Make the lookups that are needed before a chunk is sent, and remove the items that must not be sent."""
@@ -225,11 +198,12 @@ class Delivery:
         except BaseException:
             _mark_doubtful(chunk.items)
             raise
-        if as_message and needs_rest(response, len(chunk.items)):
+        seconds = connection.clock() - started
+        if as_message and needs_rest(response, len(chunk.items)) and not self._took_too_long(response, seconds):
             return (yield from self._send_by_rest(chunk, response))
         if as_message:
             chunk.fallback = chunk.fallback.after(apis, response)
-        return (yield from self._receive(chunk, response, connection.clock() - started))
+        return (yield from self._receive(chunk, response, seconds))
 
     def _receive(self, chunk: Chunk, response: Response, seconds: float) -> Steps[list[Chunk]]:
         """Handle a response by its status code, and return the chunks that must be sent next.
@@ -244,13 +218,19 @@ class Delivery:
             following = yield from self._read(chunk, response)
             # The server rejects items quickly, so the duration of such a request must not increase the batch size.
             if not (self._rejections.waits or chunk.rejections):
-                self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
+                self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), chunk.size, seconds)
             return following
         rejection = unexpected_status(response, chunk.context)
         if status == 413:
             return self._split(chunk, rejection)
-        if will_pass(response, _RETRIED_STATUSES):
-            return (yield from self._retry(chunk, rejection))
+        is_cut = is_upload_cut(response)
+        if is_cut and len(chunk.items) > 1 and self._took_too_long(response, seconds):
+            self._sizer.too_slow(chunk.size, seconds)
+            return chunk.halves()
+        if is_cut:
+            extend_message(rejection, _READ_TIMEOUT.format(seconds))
+        if is_cut or will_pass(response, _RETRIED_STATUSES):
+            return (yield from self._retry(chunk, rejection, seconds))
         self._give_up(chunk, rejection)
         return []
 
@@ -370,32 +350,66 @@ class Delivery:
                 yield from self._pause(wait)
 
     def _retry(self, chunk: Chunk, error: SendError, seconds: float = 0.0) -> Steps[list[Chunk]]:
-        """Back off after a failed request, and return a list with the chunk to send again.
+        """Back off after a failed request, and return the chunk to send again, in halves if it took too long.
 
         Return an empty list if the retries are used up, which marks the items as failed, or if the deadline has passed.
-        `seconds` is how long the request ran before its connection was lost.
+        `seconds` is how long the request ran before it failed.
         """
-        if may_be_stored(error):
-            _mark_doubtful(chunk.items)
-        was_slow = isinstance(error, WeaviateTimeoutError)
-        if isinstance(error, WeaviateConnectionError) and not was_slow:
-            was_slow = error.sent and seconds >= _SLOW_SECONDS
-            if was_slow:
-                extend_message(error, _WRITE_TIMEOUT.format(seconds))
-        if was_slow or not isinstance(error, WeaviateConnectionError):
-            self._sizer.failed(chunk.items[0].kind)
-        if may_be_stored(error) and (was_slow or getattr(error, "status_code", None) == 504):
-            self._queue.late.expect(chunk.items, self._connection.clock() + 2 * self._late_seconds())
+        was_slow = self._record_failure(chunk, error, seconds)
         wait = self._next_wait(chunk, error)
         if wait is None:
-            self._give_up(chunk, error)
+            if isinstance(error, WeaviateTimeoutError) and error.sent and self._seconds_left():
+                extend_message(error, _TIMEOUT)
+            self._give_up(replace(chunk, items=list(chunk.whole or chunk.items)), error)
             return []
         if not (yield from self._pause(wait)):
             return []
         yield from self._wait_for_restart(chunk, error)
         if was_slow and chunk.items and chunk.items[0].kind == "object":
             yield from self._look_up(_in_flight(chunk.items))
+        if chunk.items and self._took_too_long(_outcome_of(error), seconds):
+            return (yield from self._shrink(chunk, error, seconds))
         return [chunk]
+
+    def _record_failure(self, chunk: Chunk, error: SendError, seconds: float) -> bool:
+        """Record what a failed request may have stored. Return True if it timed out, or lost its connection late."""
+        if may_be_stored(error):
+            _mark_doubtful(chunk.items)
+        was_slow = isinstance(error, WeaviateTimeoutError)
+        if isinstance(error, WeaviateConnectionError) and not was_slow:
+            was_slow = error.sent and seconds >= SLOW_SECONDS
+            if was_slow:
+                extend_message(error, _WRITE_TIMEOUT.format(seconds))
+        if was_slow or not isinstance(error, WeaviateConnectionError):
+            self._sizer.failed(chunk.items[0].kind)
+        if may_be_stored(error) and (was_slow or getattr(error, "status_code", None) == 504):
+            self._queue.late.expect(chunk.items, self._connection.clock() + 2 * self._late_seconds())
+        return was_slow
+
+    def _took_too_long(self, outcome: Outcome, seconds: float) -> bool:
+        """Return True if the client, a proxy or the server gave up on a request, which a smaller one may avoid."""
+        if isinstance(outcome, WeaviateTimeoutError):
+            return outcome.sent and (outcome.is_total or seconds >= min(_QUICK_SECONDS, self._connection.timeouts.read))
+        if isinstance(outcome, WeaviateConnectionError) or outcome.status_code == 502:
+            return may_be_timeout(outcome) and seconds >= SLOW_SECONDS
+        return seconds >= _QUICK_SECONDS and (may_be_timeout(outcome) or is_upload_cut(outcome))
+
+    def _shrink(self, chunk: Chunk, error: SendError, seconds: float) -> Steps[list[Chunk]]:
+        """Return the halves of a chunk that took too long. They stay messages if possible, because JSON is larger."""
+        if chunk.fallback.failure is _outcome_of(error) and (yield from self._do_messages_arrive()):
+            chunk.fallback = Fallback()
+        if len(chunk.items) == 1:
+            return [chunk]
+        self._sizer.too_slow(chunk.size, seconds)
+        return replace(chunk, whole=chunk.whole or chunk.items).halves()
+
+    def _do_messages_arrive(self) -> Steps[bool]:
+        """Send an empty batch, to tell a slow link from a proxy that drops all messages."""
+        seconds = min(self._connection.timeouts.connect, self._seconds_left())
+        connection = self._limited_connection(self._connection.clock() + seconds)
+        with suppress(WeaviateBaseError):
+            return is_from_message_api((yield from connection.steps(respond(message_call("BatchObjects", {})))))
+        return False
 
     def _late_seconds(self) -> float:
         return 0.0 if self._retries.settings is None else _LATE_WAITS * self._retries.settings.base
@@ -449,7 +463,7 @@ class Delivery:
         else:
             chunk.connection_errors += 1
             exhausted = chunk.connection_errors > self._settings.connection_error_retries
-        outcome = error if isinstance(error, WeaviateConnectionError) else cast("Response", error.response)
+        outcome = _outcome_of(error)
         number = chunk.timeouts + chunk.connection_errors
         wait = None if exhausted else self._retries.wait_before(number, outcome)
         if wait is None and not exhausted:
@@ -464,14 +478,8 @@ class Delivery:
         if len(chunk.items) == 1:
             self._give_up(chunk, error)
             return []
-        total = sum(len(item.payload) for item in chunk.items)
-        self._sizer.too_large(total)
-        size = 0
-        middle = 0
-        while middle < len(chunk.items) - 1 and size < total / 2:
-            size += len(chunk.items[middle].payload)
-            middle += 1
-        return [Chunk(chunk.items[middle:]), Chunk(chunk.items[:middle])]
+        self._sizer.too_large(chunk.size)
+        return Chunk(chunk.items).halves()
 
     def _give_up(self, chunk: Chunk, error: WeaviateBaseError) -> None:
         """Mark the items of a chunk as failed, and record the error so that the user's next call raises it.
@@ -577,6 +585,10 @@ def _mark_doubtful(items: Iterable[Item]) -> None:
     """Mark items as doubtful: the server may or may not have stored them."""
     for item in items:
         item.doubtful = True
+
+
+def _outcome_of(error: SendError) -> Outcome:
+    return error if isinstance(error, WeaviateConnectionError) else cast("Response", error.response)
 
 
 def _transient_error(error: WeaviateBaseError) -> SendError | None:

@@ -19,7 +19,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._server.patience import Patience
-from weaviate.batch.delivery import NO_RETRIES, Delivery, Result
+from weaviate.batch.delivery import NO_RETRIES, Delivery
 from weaviate.batch.items import Item, State
 from weaviate.batch.outcomes import failed_result
 from weaviate.batch.queue import ItemQueue
@@ -34,6 +34,7 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Sequence
 
+    from weaviate.batch.chunks import Result
     from weaviate.batch.failures import Report
     from weaviate.batch.settings import BatchSettings
     from weaviate.connect.connection import BaseConnection

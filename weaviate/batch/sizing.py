@@ -24,6 +24,9 @@ POLL_SECONDS = 2.0
 _SMOOTHING = 0.3
 _TARGET = 0.75  # the fraction of `creation_time` to aim at, so that most requests stay below it
 _MIN_CHANGE = 0.1  # smaller changes are ignored, so that the size settles
+_LARGER_HALF = 0.6  # items rarely divide evenly
+_RECENT_REQUESTS = 16
+_MIN_SPREAD = 1.5  # the factor by which two requests must differ in size, so that their durations show the latency
 _MAX_QUEUE_SECONDS = 2.0  # a node with more work waiting gets smaller requests
 
 
@@ -46,11 +49,33 @@ class Pacer:
             return wait
 
 
+class _Latency:
+    """Estimates the `seconds` that a request takes whatever its size, such as the round trip and a provider's delay."""
+
+    def __init__(self) -> None:
+        self.seconds = 0.0
+        self._recent: tuple[tuple[int, float], ...] = ()
+
+    def record(self, count: int, seconds: float) -> None:
+        """Update the estimate after a request of `count` items, from the smallest and the largest recent request."""
+        recent = self._recent = (*self._recent, (count, seconds))[-_RECENT_REQUESTS:]
+        few, seconds_for_few = min(recent)
+        many, seconds_for_many = max(recent)
+        estimate = self.seconds
+        if many >= _MIN_SPREAD * few:
+            per_item = (seconds_for_many - seconds_for_few) / (many - few)
+            estimate = max(0.0, seconds_for_few - few * per_item)
+        self.seconds = min(estimate, *(duration for _, duration in recent))
+
+
 class Sizer:
     """Decides how many objects or references go into one request.
 
     In dynamic mode, the size follows the number of items that the server has recently stored in `creation_time`
     seconds. It at most doubles or halves in one step. A failed request halves it, and busy nodes reduce it for objects.
+    If latency takes up most of that time, smaller requests would be no faster, so requests may take longer.
+
+    In every mode, `max_bytes` falls after a request that was too large or too slow.
 
     The sizer also holds the counters that all deliveries of an engine share. `exhausted_waits` has a pair of a class
     name and a number of backoff waits for each class whose retries were used up. Objects of that class then fail
@@ -61,6 +86,9 @@ class Sizer:
         size = settings.batch_size or MAX_DYNAMIC_SIZE
         self.mode = settings.mode
         self.max_bytes = settings.max_bytes
+        self._accepted_bytes = settings.max_bytes
+        self._safe_seconds = 0.0
+        self._latencies: dict[Kind, _Latency] = {"object": _Latency(), "reference": _Latency()}
         self._creation_time = settings.creation_time
         self._max_size = max(MAX_DYNAMIC_SIZE, size)
         self._sizes: dict[Kind, int] = {"object": size, "reference": size}
@@ -95,11 +123,15 @@ class Sizer:
         """Return the current number of objects or references that fills a request."""
         return self._sizes[kind]
 
-    def succeeded(self, kind: Kind, count: int, seconds: float) -> None:
-        """Adapt the dynamic size after a request that stored `count` items in `seconds`."""
+    def succeeded(self, kind: Kind, count: int, size: int, seconds: float) -> None:
+        """Adapt the sizes after a request that stored `count` items with `size` bytes in `seconds`."""
+        seconds = max(seconds, 1e-6)
+        fitting = int(size * self._safe_seconds / seconds)
+        self.max_bytes = min(self._accepted_bytes, max(self.max_bytes, fitting))
         if self.mode != "dynamic" or not count:
             return
-        rate = count / max(seconds, 1e-6)
+        self._latencies[kind].record(count, seconds)
+        rate = count / seconds
         known = self._rates.get(kind, rate)
         self._rates[kind] = known + _SMOOTHING * (rate - known)
         self._adapt(kind)
@@ -111,7 +143,16 @@ class Sizer:
 
     def too_large(self, size: int) -> None:
         """Lower `max_bytes` to at most half of `size`, after a request of `size` bytes was too large."""
-        self.max_bytes = max(1, min(self.max_bytes, size // 2))
+        self._accepted_bytes = max(1, min(self._accepted_bytes, size // 2))
+        self.max_bytes = min(self.max_bytes, self._accepted_bytes)
+
+    def too_slow(self, size: int, seconds: float) -> None:
+        """Lower `max_bytes` after a request of `size` bytes was given up after `seconds`.
+
+        The cause may pass, so the limit rises again to what later requests can carry in half of that time.
+        """
+        self._safe_seconds = seconds / 2
+        self.max_bytes = min(self.max_bytes, math.ceil(size * _LARGER_HALF))
 
     def rescale(self, creation_time: float) -> None:
         """Set a new target duration for requests, and scale the dynamic sizes in proportion."""
@@ -129,7 +170,10 @@ class Sizer:
 
     def _adapt(self, kind: Kind) -> None:
         size = self._sizes[kind]
-        aim = min(self._max_size, self._rates[kind] * self._creation_time * _TARGET)
+        target = self._creation_time * _TARGET
+        latency = self._latencies[kind].seconds
+        seconds = max(target, latency + min(latency, target))
+        aim = min(self._max_size, self._rates[kind] * seconds)
         if kind == "object":
             aim *= self._load
         aim = min(self._max_size, size * 2.0, max(1.0, size / 2.0, aim))

@@ -7,7 +7,7 @@ from contextlib import suppress
 from inspect import isawaitable
 from typing import TYPE_CHECKING, Any
 
-from weaviate.batch.delivery import Result
+from weaviate.batch.chunks import Result
 from weaviate.batch.engine import Engine, results_of
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from contextvars import Context, copy_context
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate.batch.delivery import Result
+from weaviate.batch.chunks import Result
 from weaviate.batch.engine import JOIN_SECONDS, Engine, results_of
 from weaviate.batch.senders import without_thread_data
 from weaviate.connect.transport import WAKE_SECONDS, short_waits

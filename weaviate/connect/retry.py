@@ -27,6 +27,9 @@ _OVERLOAD = b"429 Too many requests"
 
 _MAX_ERROR_SIZE = 10_000
 
+SLOW_SECONDS = 10.0
+"""A connection that is lost after this many seconds of a request counts as a timeout of the server or of a proxy."""
+
 LONGEST_RETRY_AFTER = 120.0
 """The longest wait before a retry, in seconds. If the server asks for more, the request is not retried."""
 

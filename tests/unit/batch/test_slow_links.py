@@ -1,0 +1,145 @@
+"""Requests that take too long are halved, and latency does not shrink a batch."""
+
+import random
+
+import pytest
+
+from tests.support.proxy import is_message
+from tests.support.stand_ins import answer
+from tests.unit.batch.fault_server import FaultServer, batch_on
+from weaviate.config import Retry
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateTimeoutError
+
+CUT_MESSAGE = answer(499, {"code": "canceled", "message": "context canceled"})
+CUT_JSON = answer(400, {"message": 'parsing body body from "" failed, because read tcp a->b: i/o timeout'})
+
+on_both_apis = pytest.mark.parametrize("use_messages", [False, True], ids=["REST", "messages"])
+
+
+class ThinLink(FaultServer):
+    """Carries `fitting` objects in 30 s, and then ends the request by `ending`. `uploads` has the numbers of objects."""
+
+    def __init__(self, clock, fitting, ending):
+        super().__init__()
+        self.clock, self.fitting, self.ending = clock, fitting, ending
+        self.uploads, self.used_messages = [], set()
+
+    def send(self, request, deadline):
+        if count := (request.content or b"").count(b"Article"):
+            self.uploads.append(count)
+            self.used_messages.add(is_message(request))
+            self.clock.sleep(30 * min(1, count / self.fitting))
+        if count <= self.fitting:
+            return super().send(request, deadline)
+        if self.ending == "server":
+            return CUT_MESSAGE if is_message(request) else CUT_JSON
+        if isinstance(self.ending, int):
+            return answer(self.ending, b"<html>")
+        raise self.ending("gave up")
+
+
+def fixed_batch(link, size, **options):
+    return batch_on(link, clock=link.clock, retry=Retry(), batch_size=size, dynamic=False, **options)
+
+
+def send(batch, count):
+    for _ in range(count):
+        batch.add_data_object({}, "Article")
+    batch.flush()
+
+
+@on_both_apis
+@pytest.mark.parametrize("ending", ["server", WeaviateTimeoutError, WeaviateConnectionError, 408, 502, 504, 524])
+def test_a_size_that_was_too_slow_is_not_tried_again_nor_sent_as_json(clock, ending, use_messages):
+    link = ThinLink(clock, 5, ending)
+
+    send(fixed_batch(link, 16, use_messages=use_messages), 32)
+
+    assert link.uploads == [16, 8, *[4] * 8]
+    assert link.used_messages == {use_messages}
+    assert len(link.objects) == 32
+
+
+@on_both_apis
+def test_an_upload_that_the_server_cuts_off_costs_no_retry_and_no_lookup(clock, use_messages):
+    link = ThinLink(clock, 1, "server")
+
+    send(fixed_batch(link, 32, use_messages=use_messages), 32)
+
+    assert len(link.objects) == len(link.lines) == 32
+
+
+@on_both_apis
+def test_the_error_for_one_object_that_is_too_large_names_the_option_of_the_server(clock, use_messages):
+    batch = fixed_batch(ThinLink(clock, 0.5, "server"), 16, use_messages=use_messages)
+
+    with pytest.raises(UnexpectedStatusCodeException, match=r"cut off after 30 s.*--read-timeout"):
+        send(batch, 1)
+
+
+@on_both_apis
+def test_a_stalled_server_gets_no_more_requests_than_there_are_retries(clock, use_messages):
+    link = ThinLink(clock, 0.5, WeaviateTimeoutError)
+    batch = fixed_batch(link, 16, use_messages=use_messages)
+
+    with pytest.raises(WeaviateTimeoutError, match="raise timeout_config of the client, or lower batch_size"):
+        send(batch, 16)
+
+    assert link.uploads == [16, 8, 4, 2]
+    assert [item.stored for item in batch.failed_objects] == [None] * 16
+
+
+def test_requests_get_their_size_back_when_the_link_recovers(clock):
+    link = ThinLink(clock, 5, WeaviateTimeoutError)
+    batch = fixed_batch(link, 16)
+    send(batch, 16)
+    link.fitting, link.uploads = 1000, []
+
+    send(batch, 36)
+
+    assert link.uploads == [4, 16, 16]
+
+
+def test_a_batch_still_turns_to_rest_if_a_proxy_drops_all_messages(clock):
+    class Dropping(ThinLink):
+        def send(self, request, deadline):
+            if is_message(request):
+                clock.sleep(5)
+                raise WeaviateTimeoutError("timed out")
+            return super().send(request, deadline)
+
+    link = Dropping(clock, 1000, None)
+
+    send(fixed_batch(link, 16, use_messages=True), 16)
+
+    assert len(link.objects) == 16
+
+
+def dynamic_sizes(server, clock, seconds, requests, creation_time=2):
+    """Return the sizes of requests that take `seconds(count)`."""
+    server.before_batch = lambda items: clock.sleep(seconds(len(items)))
+    batch = batch_on(server, clock=clock, creation_time=creation_time)
+    while len(server.batches) < requests:
+        batch.add_data_object({}, "Article")
+    return [len(items) for items in server.batches]
+
+
+@pytest.mark.parametrize("jitter", [0, 0.2])
+@pytest.mark.parametrize(("latency", "creation_time"), [(0.7, 0.5), (1.4, 2), (2, 2), (6, 2)])
+def test_a_batch_stops_shrinking_when_smaller_requests_get_no_faster(server, clock, latency, creation_time, jitter):
+    draw = random.Random(1)
+
+    def seconds(count):
+        return latency * draw.uniform(1, 1 + jitter) + count * creation_time / 200
+
+    sizes = dynamic_sizes(server, clock, seconds, 60, creation_time)
+
+    assert min(sizes) >= 20
+    assert 40 <= sizes[-1] <= 200
+
+
+def test_a_server_that_slows_down_is_not_taken_for_a_distant_one(server, clock):
+    def seconds(count):
+        return count * min(0.3, 0.03 * 1.5 ** len(server.batches))
+
+    assert dynamic_sizes(server, clock, seconds, 50)[-1] <= 6

@@ -1,0 +1,74 @@
+"""What a delivery works on: the items of one request, the ways to split them, and their results."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
+
+from weaviate.connect.fallback import Fallback
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.batch.items import Item
+    from weaviate.types import JsonObject
+
+
+@dataclass
+class Chunk:
+    """Items that are sent in one request, with the number of retries that they have had for each kind of error.
+
+    After a gRPC message has failed, `fallback` makes the next attempt use the REST API. If `check_at` is set, the items
+    were already stored, but an earlier request that timed out may still overwrite or duplicate them. They are looked up
+    at that time.
+
+    If the chunk is a part of a request that timed out, `whole` has all items of that request. They fail together when
+    one part has no retry left, so that a stalled server does not cost a timeout for each part.
+    """
+
+    items: list[Item]
+    timeouts: int = 0
+    connection_errors: int = 0
+    rejections: int = 0
+    saw_restart: bool = False
+    fallback: Fallback = field(default_factory=Fallback)
+    check_at: float | None = None
+    whole: Sequence[Item] = ()
+
+    @property
+    def size(self) -> int:
+        """The number of bytes in the items."""
+        return sum(len(item.payload) for item in self.items)
+
+    @property
+    def context(self) -> str:
+        """A description of the request for error messages, such as "Create objects in batch"."""
+        return f"Create {self.items[0].kind}s in batch"
+
+    def parts(self, size: int) -> list[Chunk]:
+        """Split this chunk into chunks of at most `size` items. They are in reverse order, for use as a stack."""
+        starts = reversed(range(0, len(self.items), size))
+        return [replace(self, items=self.items[start : start + size]) for start in starts]
+
+    def halves(self) -> list[Chunk]:
+        """Split a chunk of several items into two halves by bytes, in reverse order."""
+        missing = self.size / 2
+        middle = 0
+        while middle < len(self.items) - 1 and missing > 0:
+            missing -= len(self.items[middle].payload)
+            middle += 1
+        return [replace(self, items=self.items[middle:]), replace(self, items=self.items[:middle])]
+
+
+@dataclass
+class Result:
+    """The outcome of a `Delivery`.
+
+    `lists` has a list of final item results for each response, to pass to the callback. `by_item` has the server's
+    result for each item, by sequence number. `errors` has the errors of requests that failed for good.
+    """
+
+    lists: list[list[Any]] = field(default_factory=list[list[Any]])
+    by_item: dict[int, JsonObject] = field(default_factory=dict[int, "JsonObject"])
+    errors: list[WeaviateBaseError] = field(default_factory=list[WeaviateBaseError])
