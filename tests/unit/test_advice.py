@@ -28,6 +28,7 @@ OF_OTHER_PROJECTS = {
     *("to_json", "to_numpy", "to_thread", "tzinfo", "--no-deps", "TYPE_CHECKING_WITH_PYREFLY"),
 }
 OF_THE_SERVER = {
+    "--read-timeout",
     "--write-timeout",
     "ASYNC_INDEXING",
     "AUTHENTICATION_OIDC_CLIENT_ID",

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import sys
 from bisect import bisect_right
+from functools import partial
 from typing import TYPE_CHECKING, Literal, TypeVar
 
 import orjson
@@ -15,6 +17,7 @@ from weaviate._server.catalog import ClassNotLoadedError, reading_context, visib
 from weaviate._server.error_texts import EXISTS, lower_limit
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Divisible, ResponseCutError, intercept
 from weaviate.connect.operations import decode_object, expect, found_object
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
@@ -24,9 +27,9 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
-    from weaviate.connect.flow import Flow
+    from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
@@ -157,16 +160,33 @@ class Pager:
         self.class_name = class_name
         self.tenant = tenant
         self.after = after
+        self._fitting = sys.maxsize
+
+    def fit(self, size: int, read: Callable[[int], Flow[T]]) -> Flow[T]:
+        """Return the result of `read(size)`. Halve the size, also for later pages, while it is too large for the link.
+
+        The caller must accept a shorter page than it has asked for.
+        """
+        while (size := min(size, self._fitting)) > 1:
+            try:
+                return (yield from intercept(read(size), _divisible))
+            except ResponseCutError:
+                self._fitting = min(self._fitting, size // 2)
+        return (yield from read(size))
 
     def next_page(self, include: str | None = None) -> Flow[list[JsonObject]]:
         """Return the next page of objects, and advance the cursor. Return an empty list after the last page."""
+
+        def read(size: int) -> Flow[list[JsonObject]]:
+            return self.page(self.after, include, most=size if size < self.limit else None)
+
         try:
-            page = yield from self.page(self.after, include)
+            page = yield from self.fit(self.limit, read)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateConnectionError):
             if not self._grows or self.limit <= _FIRST_PAGE:
                 raise
             self.limit = _FIRST_PAGE
-            page = yield from self.page(self.after, include, most=_FIRST_PAGE)
+            page = yield from self.fit(_FIRST_PAGE, partial(self._page_of, self.after, include))
             self._grows = False
         if page:
             self.after = page[-1]["id"]
@@ -196,6 +216,9 @@ class Pager:
             self.limit = max(_FIRST_PAGE, min(_GROWTH * limit, _LARGEST_PAGE, fitting))
         return objects
 
+    def _page_of(self, after: str, include: str | None, size: int) -> Flow[list[JsonObject]]:
+        return self.page(after, include, most=size)
+
     def listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
         """Return the objects with the given uuids, which must be sorted. Objects that no longer exist are left out.
 
@@ -207,10 +230,16 @@ class Pager:
         most = len(uuids)
         objects: list[JsonObject] = []
         while position < len(uuids):
-            page = yield from self.page(uuid_before(uuid_number(uuids[position])), include, most=most)
+            after = uuid_before(uuid_number(uuids[position]))
+            page = yield from self.fit(min(most, self.limit), partial(self._page_of, after, include))
             found = [item for item in page if item["id"] in wanted]
             objects += found
             position = bisect_right(uuids, page[-1]["id"]) if page else len(uuids)
             beats_single_reads = len(found) * _REQUEST_COST > len(page)
             most = min(2 * most, self.limit) if beats_single_reads else max(most // 2, 1)
         return objects
+
+
+def _divisible(step: FlowStep) -> Flow[Response]:
+    yield Divisible()
+    return (yield step)

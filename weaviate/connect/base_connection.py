@@ -21,8 +21,10 @@ from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, enc
 from weaviate.connect.flow import (
     Blocking,
     Concurrent,
+    Divisible,
     OneDeadline,
     Pause,
+    ResponseCutError,
     Send,
     ShortWait,
     SlowResponseError,
@@ -40,7 +42,7 @@ from weaviate.connect.message_api import (
 )
 from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
-from weaviate.connect.retry import will_pass
+from weaviate.connect.retry import SLOW_SECONDS, will_pass
 from weaviate.connect.server_apis import LOCAL_TIME_HEADER, ServerApis
 from weaviate.connect.transport import Deadline, Request, Timeouts, connection_error, extend_message, shortest
 from weaviate.exceptions import (
@@ -231,14 +233,15 @@ class BaseConnection:
             flow = traced(flow, self.url, batch_size, with_queries=self.trace_queries)
         return self._steps(flow)
 
-    def _steps(self, flow: Flow[T]) -> Steps[T]:
-        deadline = short_wait = None
+    def _steps(self, flow: Flow[T]) -> Steps[T]:  # noqa: C901 - one branch for each kind of step
+        deadline = short_wait = previous = None
         try:
             # The functions are called first, because their results select the cached data that the flow may read.
             supply = (yield from self._new_supply().prepare()) if self.header_functions else None
             step = next(flow)
             while True:
                 response: Any = None
+                is_divisible, previous = previous is Divisible, type(step)
                 try:
                     if isinstance(step, OneDeadline):
                         deadline = deadline or self.timeouts.deadline(self.clock)
@@ -251,10 +254,11 @@ class BaseConnection:
                         deadline = deadline and self.timeouts.deadline(self.clock)
                     elif isinstance(step, ShortWait):
                         short_wait = step.seconds and step.seconds + self.apis.latency
-                    else:
+                    elif not isinstance(step, Divisible):
                         steps = self.request(step, deadline, supply)
+                        steps = intercept(steps, self._raise_if_cut) if is_divisible else steps
                         response = yield from intercept(steps, partial(self._wait, short_wait)) if short_wait else steps
-                except (WeaviateBaseError, OSError, SlowResponseError) as error:
+                except (WeaviateBaseError, OSError, SlowResponseError, ResponseCutError) as error:
                     step = flow.throw(error)
                 else:
                     step = flow.send(response)
@@ -287,6 +291,18 @@ class BaseConnection:
         except WeaviateTimeoutError:
             if brief.is_over and not usual.is_over:
                 raise SlowResponseError from None
+            raise
+
+    def _raise_if_cut(self, step: Any) -> Steps[Any]:
+        """Pass a step on. If it sends a request whose response is too large for the link, raise `ResponseCutError`."""
+        started = self.clock()
+        try:
+            return (yield step)
+        except WeaviateConnectionError as error:
+            if isinstance(step, Send) and error.received:
+                is_lost_late = not isinstance(error, WeaviateTimeoutError) and self.clock() - started >= SLOW_SECONDS
+                if is_lost_late or step.deadline.is_over:
+                    raise ResponseCutError from None
             raise
 
     def request(

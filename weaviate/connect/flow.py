@@ -65,6 +65,17 @@ class SlowResponseError(Exception):
     """A flow has stopped waiting for a response: see `ShortWait`. This is no failure, so the request is not retried."""
 
 
+class Divisible:
+    """A step that says that the flow can replace its next request by smaller ones: see `ResponseCutError`."""
+
+
+class ResponseCutError(Exception):
+    """The response to a `Divisible` request was still arriving when the client, a proxy or the server gave up.
+
+    The request is not retried, because it would take as long again.
+    """
+
+
 @dataclass(frozen=True, slots=True)
 class Blocking:
     """A step that calls a blocking function, such as one that reads a file. With asyncio, it runs in a thread."""
@@ -129,7 +140,7 @@ class Concurrent:
     limit: int
 
 
-FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | ShortWait | Blocking | Concurrent"
+FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | ShortWait | Divisible | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
 Steps: TypeAlias = "Generator[Send | Pause | Blocking | Call | Together | Detached, Any, T]"
 

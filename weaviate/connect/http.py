@@ -160,7 +160,9 @@ class HttpTranslation:
         sent, timeout = not isinstance(error, _NOT_SENT), isinstance(error, _TIMEOUTS)
         timeout = timeout or is_end_of_wait(error.__cause__)
         proxy = str(self._proxy) if self._proxy is not None and self._proxy.scheme == "https" else None
-        return request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
+        ours = request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
+        ours.received = getattr(error, "received", 0)
+        return ours
 
 
 def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:

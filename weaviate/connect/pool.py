@@ -238,6 +238,7 @@ class IdleConnections(Generic[C]):
     def discard(self, connection: C, request: Request, error: BaseException) -> bool:
         """Close a connection whose request failed. Return True if the request should be resent on a new connection."""
         connection.close()
+        vars(error)["received"] = connection.exchange.received  # for `WeaviateConnectionError.received`
         if isinstance(error, Exception) and not connection.exchange.is_answered:
             self._close_older(self._keep_alive)  # the other old connections are probably dead too
         if isinstance(error, httpcore2.ConnectionNotAvailable):  # it was seen to be closed, and nothing was sent

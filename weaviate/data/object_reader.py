@@ -165,7 +165,8 @@ class ObjectReader:
             self.columns = yield from self._read_columns()
         try:
             yield from self.exact_filter()
-            page = yield from self._reconciled(partial(self._read, part, self.columns))
+            read = partial(self._read, part, self.columns)
+            page = yield from self._reconciled(partial(self._pager.fit, self._batch_size, read))
         except WeaviateBaseError:
             self._doubts_columns = True  # a node that is still starting may have returned an old definition
             raise
@@ -195,8 +196,8 @@ class ObjectReader:
         """
         return self._where if self._exact is None else self._exact.wider(self._connection.apis.release)
 
-    def _read(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
-        size = self._batch_size
+    def _read(self, part: UuidRange, columns: ArrowColumns, most: int) -> Flow[Page]:
+        size = self._batch_size = min(self._batch_size, most)
         try:
             if self._finder is None:
                 page = yield from self._read_all(part, columns)
@@ -205,8 +206,7 @@ class ObjectReader:
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             # The server's maximum may be lower than the page size. A filtered read asks for one extra object.
             if (maximum := lower_limit(size + 1, error)) and size > 1:
-                self._batch_size = max(maximum - 1, 1)
-                return (yield from self._read(part, columns))
+                return (yield from self._read(part, columns, max(maximum - 1, 1)))
             if isinstance(error, RefusedCall):
                 raise WeaviateGraphQLError([{"message": str(error)}], None) from None
             raise
