@@ -187,6 +187,13 @@ class Warnings:
         "files of weaviate-typed. To repair the environment: pip uninstall weaviate-client weaviate-typed; "
         f"{install_command()}. {KEEP_BOTH}",
     )
+    function_called_for_each_item = _Warning(
+        UserWarning,
+        "This batch calls the function for {} for nearly every item, and sends items with different results in "
+        "separate requests. The cause is a context variable that changes with each item, such as a tracing span, or a "
+        "new token from each call. Add the items outside of the span, and cache the token. Or use "
+        "batch.import_objects, or the batch of client.with_options(headers=...) with the key as a string.",
+    )
     batch_restarted = _Warning(
         RuntimeWarning,
         "The workers of the batch were shut down by its `with` block or shutdown(), and are started again: call "

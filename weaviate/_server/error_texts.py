@@ -372,6 +372,12 @@ def _is_quota_exhausted(text: str) -> bool:
     return _has(_NO_CREDIT, text) and not _has(_SOON, text)
 
 
+def is_key_refused(text: str) -> bool:
+    """Return True if a provider has rejected its API key or token. Google uses status 400 for that."""
+    status = None if text.startswith("invalid ") else provider_status(text)
+    return status in {401, 403} or (status == 400 and _has(r"(?i)api[ _-]?(key|token)|credential|expired", text))
+
+
 def is_refused_for_content(text: str) -> bool:
     """Return True if a provider may have rejected a group of texts because of one text.
 

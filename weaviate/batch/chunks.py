@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.fallback import Fallback
@@ -12,6 +13,8 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.batch.items import Item
+    from weaviate.batch.outcomes import Answer
+    from weaviate.batch.senders import Sender
     from weaviate.types import JsonObject
 
 
@@ -25,6 +28,9 @@ class Chunk:
 
     If the chunk is a part of a request that timed out, `whole` has all items of that request. They fail together when
     one part has no retry left, so that a stalled server does not cost a timeout for each part.
+
+    `sent_as` is the digest of the credentials in the last request. `is_renewed` is True if they were just renewed after
+    a rejection, which makes the next rejection final.
     """
 
     items: list[Item]
@@ -35,6 +41,8 @@ class Chunk:
     fallback: Fallback = field(default_factory=Fallback)
     check_at: float | None = None
     whole: Sequence[Item] = ()
+    sent_as: object = None
+    is_renewed: bool = False
 
     @property
     def size(self) -> int:
@@ -51,6 +59,11 @@ class Chunk:
         starts = reversed(range(0, len(self.items), size))
         return [replace(self, items=self.items[start : start + size]) for start in starts]
 
+    def by_credentials(self) -> list[Chunk]:
+        """Split this chunk wherever the credentials of its items change. The chunks are in reverse order."""
+        runs = groupby(self.items, lambda item: item.sender and item.sender.credentials)
+        return [replace(self, items=list(run)) for _, run in runs][::-1]
+
     def halves(self) -> list[Chunk]:
         """Split a chunk of several items into two halves by bytes, in reverse order."""
         missing = self.size / 2
@@ -65,10 +78,19 @@ class Chunk:
 class Result:
     """The outcome of a `Delivery`.
 
-    `lists` has a list of final item results for each response, to pass to the callback. `by_item` has the server's
-    result for each item, by sequence number. `errors` has the errors of requests that failed for good.
+    `lists` has a list of final item results for each response and caller, to pass to the callback. `by_item` has the
+    server's result for each item, by sequence number. `errors` has the errors of requests that failed for good.
     """
 
-    lists: list[list[Any]] = field(default_factory=list[list[Any]])
+    lists: list[tuple[Sender | None, list[Any]]] = field(default_factory=list[tuple["Sender | None", list[Any]]])
     by_item: dict[int, JsonObject] = field(default_factory=dict[int, "JsonObject"])
     errors: list[WeaviateBaseError] = field(default_factory=list[WeaviateBaseError])
+
+    def add_final(self, answers: Sequence[Answer]) -> None:
+        """Keep the final results of a response for the callback. Callers who share a key get separate lists."""
+        by_caller: dict[object, tuple[Sender | None, list[Any]]] = {}
+        for item, result, _ in answers:
+            _, results = by_caller.setdefault(item.sender and item.sender.caller, (item.sender, []))
+            if result:
+                results.append(result)
+        self.lists += by_caller.values()

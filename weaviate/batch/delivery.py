@@ -32,6 +32,7 @@ from weaviate.batch.outcomes import (
     unloaded_classes,
 )
 from weaviate.batch.payloads import is_message
+from weaviate.batch.senders import renew, renew_if_refused, renew_provider_keys
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.silence import SilenceCheck
 from weaviate.connect.fallback import Fallback
@@ -42,6 +43,7 @@ from weaviate.connect.repeatable import may_be_timeout
 from weaviate.connect.retry import SLOW_SECONDS, TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import (
+    AuthenticationFailedException,
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
@@ -138,6 +140,9 @@ class Delivery:
         chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
         while chunks:
             chunk = chunks.pop()
+            if chunk.items and chunk.items[0].sender and len(parts := chunk.by_credentials()) > 1:
+                chunks += parts  # callers who shared a key have got different new ones
+                continue
             if len(chunk.items) > 1 and chunk.check_at is None and chunk.size > self._sizer.max_bytes:
                 chunks += chunk.halves()  # another request of this size was too large
                 continue
@@ -153,9 +158,15 @@ class Delivery:
 
     def _attempt(self, chunk: Chunk) -> Steps[list[Chunk]]:
         """Send a chunk, and handle any error. Return the chunks that must be sent next, in reverse order."""
+        self._act_for(chunk)
         started = self._connection.clock()
         try:
-            yield from self._prepare(chunk)
+            try:
+                yield from self._prepare(chunk)
+            except UnexpectedStatusCodeException as error:
+                if (yield from renew_if_refused(self._connection, chunk, cast("Response", error.response))):
+                    return [chunk]
+                raise
             started = self._connection.clock()
             return (yield from self._send(chunk)) if chunk.items else []
         except WeaviateBaseError as error:
@@ -199,6 +210,8 @@ class Delivery:
             _mark_doubtful(chunk.items)
             raise
         seconds = connection.clock() - started
+        if (yield from renew_if_refused(self._connection, chunk, response)):
+            return [chunk]
         if as_message and needs_rest(response, len(chunk.items)) and not self._took_too_long(response, seconds):
             return (yield from self._send_by_rest(chunk, response))
         if as_message:
@@ -268,10 +281,15 @@ class Delivery:
         rejected = {item: reason for item, _, reason in answers if reason is not None}
         for item in outdated(chunk.items):
             rejected.pop(item, None)
+        with_new_key = yield from renew_provider_keys(self._connection, chunk, rejected)
+        if with_new_key:
+            following.append(replace(chunk, items=list(with_new_key), rejections=chunk.rejections + 1, is_renewed=True))
+            rejected = {item: reason for item, reason in rejected.items() if item not in with_new_key}
         halved = {item: rejected.pop(item) for item in self._rejections.refused_together(rejected)}
         unloaded = yield from unloaded_classes(self._connection, rejected)
         again = self._rejections.worth_repeating(rejected, chunk.rejections, unloaded)
-        final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
+        repeated = {*again, *halved, *with_new_key}
+        final = [answer for answer in answers if answer[0] not in repeated]
         if halved:
             to_split = replace(chunk, items=[*halved], rejections=chunk.rejections + 1)
             following += to_split.parts((len(halved) + 1) // 2)
@@ -283,8 +301,7 @@ class Delivery:
         if answers:
             self._retries.refund(1)
             self._result.by_item |= {item.sequence: result for item, result, _ in answers}
-        if final:
-            self._result.lists.append([result for _, result, _ in final if result])
+        self._result.add_final(final)
         _mark_doubtful(unclear)
         if again:
             following += yield from self._send_again(chunk, again)
@@ -308,6 +325,7 @@ class Delivery:
         _LOG.info("%d item(s) of a batch were rejected for now: sending them again in %.1f s", len(again), seconds)
         if not (yield from self._pause(seconds)):
             return []
+        yield from self._renew_for_retry(chunk)
         if waits < LONG_WAITS:
             return [chunk]
         self._sizer.failed(chunk.items[0].kind)
@@ -365,6 +383,7 @@ class Delivery:
         if not (yield from self._pause(wait)):
             return []
         yield from self._wait_for_restart(chunk, error)
+        yield from self._renew_for_retry(chunk)
         if was_slow and chunk.items and chunk.items[0].kind == "object":
             yield from self._look_up(_in_flight(chunk.items))
         if chunk.items and self._took_too_long(_outcome_of(error), seconds):
@@ -410,6 +429,20 @@ class Delivery:
         with suppress(WeaviateBaseError):
             return is_from_message_api((yield from connection.steps(respond(message_call("BatchObjects", {})))))
         return False
+
+    def _act_for(self, chunk: Chunk) -> None:
+        """Use the credentials of a chunk's items for the next requests."""
+        if sender := chunk.items[-1].sender:
+            self._connection = sender.authorized(self._connection)
+
+    def _renew_for_retry(self, chunk: Chunk) -> Steps[None]:
+        """Call the functions for credentials again after a wait. If they fail, the earlier results may still work."""
+        chunk.is_renewed = False
+        if chunk.items and self._connection.kept_headers:
+            with suppress(AuthenticationFailedException):
+                yield from renew(self._connection, chunk.items, keeps_login=True)
+            if len(chunk.by_credentials()) == 1:
+                self._act_for(chunk)
 
     def _late_seconds(self) -> float:
         return 0.0 if self._retries.settings is None else _LATE_WAITS * self._retries.settings.base

@@ -42,13 +42,13 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 EXIT_SECONDS = 5.0
-"""The total time that all batches get to send their remaining items at interpreter exit."""
+"""The total time that all batches get to send their remaining items at interpreter exit, plus the measured latency."""
 
 JOIN_SECONDS = 0.5
 """The time that worker threads get to finish at interpreter exit. A thread that still waits for a server is left."""
 
 INTERRUPT_SECONDS = 1.5
-"""The time for which a `with` block keeps sending its remaining items after Ctrl-C."""
+"""The time for which a `with` block keeps sending its remaining items after Ctrl-C, plus the measured latency."""
 
 MAX_PRINTED = 10
 """The number of failures that the default callback prints for each outermost `with` block."""
@@ -166,7 +166,9 @@ class Engine:
 
     def seconds_after(self, error: BaseException) -> float:
         """Return for how many seconds a `with` block keeps sending its remaining items after this exception."""
-        return INTERRUPT_SECONDS if isinstance(error, KeyboardInterrupt) else self.connection.timeouts.read
+        if isinstance(error, KeyboardInterrupt):
+            return INTERRUPT_SECONDS + self.connection.apis.latency
+        return self.connection.timeouts.read
 
     def abandon(self) -> None:
         """Stop sending, and log the number of lost items. This is called when the batch is garbage collected.
@@ -269,8 +271,7 @@ class Engine:
 
         If no request failed and `until` is None, also poll the load of the nodes, at most once in `POLL_SECONDS`.
         """
-        if (sender := items[-1].sender) is not None:
-            connection = sender.authorized(connection)
+        if items[-1].sender is not None:
             for each in filter(None, {item.sender for item in items}):
                 each.fresh_until = -math.inf  # the next request gets a new token
         delivery = Delivery(
@@ -309,7 +310,8 @@ class Engine:
         return self.connection.is_in_process or self.connection.has_user_transport
 
     def _read_queue_length(self) -> Steps[None]:
-        connection = self.connection.with_options(timeouts=Timeouts(POLL_SECONDS, POLL_SECONDS), retry=NO_RETRIES)
+        limit = POLL_SECONDS + self.connection.apis.latency
+        connection = self.connection.with_options(timeouts=Timeouts(limit, limit), retry=NO_RETRIES)
         try:
             seconds = yield from connection.steps(queue_seconds())
         except WeaviateBaseError:
@@ -373,8 +375,9 @@ def unfinished_items() -> int:
 @atexit.register
 def end_program() -> None:
     """Send the remaining items of all batches, and log the number of those that were not stored."""
-    end = time.monotonic() + EXIT_SECONDS
-    for engine in list(_engines):
+    engines = list(_engines)
+    end = time.monotonic() + EXIT_SECONDS + max((engine.connection.apis.latency for engine in engines), default=0)
+    for engine in engines:
         if lost := engine.end(max(0.0, end - time.monotonic())):
             warn_of_loss(lost, "before the program ended")
 

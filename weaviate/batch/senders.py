@@ -2,7 +2,7 @@
 
 Only a client with a function for credentials needs this. An item keeps what the function has returned for its caller,
 because the user may be gone when the item is sent. It also keeps the caller's context variables, for the callback, and
-for a new call of the function if the token has expired.
+for a new call of the function before a retry or after a rejection.
 """
 
 from __future__ import annotations
@@ -16,25 +16,34 @@ from functools import partial
 from typing import TYPE_CHECKING, TypeAlias, TypeVar
 from weakref import WeakValueDictionary
 
-from weaviate.connect.flow import Call, drive, run_in_thread
+from weaviate._server.error_texts import is_forbidden, is_key_refused
+from weaviate.connect.flow import Call, InContext, drive, run_in_thread
 from weaviate.connect.header_functions import SENDER, HeaderSupply
 from weaviate.connect.server_apis import credential_in
 from weaviate.exceptions import AuthenticationFailedException
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterable, Mapping, Sequence
 
+    from weaviate.batch.chunks import Chunk
+    from weaviate.batch.items import Item
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Steps
-    from weaviate.connect.header_functions import Headers
+    from weaviate.connect.header_functions import HeaderFunction, Headers
+    from weaviate.connect.transport import Response
 
 ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 
-_Caller: TypeAlias = tuple[threading.Thread, frozenset[tuple[object, int]]]
-"""A thread, and each of its context variables with the `id` of the value. Values need not be hashable or comparable."""
+_Caller: TypeAlias = tuple[threading.Thread, frozenset[tuple[object, str | int]]]
+"""A thread, and each of its context variables with its text, or the `id` of another value, which may be unhashable."""
 
 _FRESH_SECONDS = 1.0
 """The time for which one result of the functions serves further items of its caller."""
+
+# A batch warns if this many items cause that many calls of the functions, besides the call for each request.
+_WATCHED_ITEMS = 100
+_TOO_MANY_CALLS = 90
 
 
 @dataclass(slots=True, weakref_slot=True, eq=False)
@@ -42,12 +51,14 @@ class Sender:
     """The caller that has added an item. By default, that is the current caller.
 
     Items share a request only if their senders have equal `credentials`, a digest of `headers`. Without `headers`, the
-    request calls the functions. Items that are added after `fresh_until` need a new sender.
+    request calls the functions. Items that are added after `fresh_until` need a new sender. Senders with an equal
+    `caller` have the same context variables. It is None in an import, which has one caller.
     """
 
     credentials: object = None
     headers: Mapping[str, Headers] | None = field(default=None, repr=False)
     fresh_until: float = -math.inf
+    caller: _Caller | None = field(default=None, repr=False)
     context: Context = field(default_factory=copy_context)
     thread: threading.Thread = field(default_factory=threading.current_thread)
 
@@ -70,6 +81,9 @@ class Senders:
         self._clock = connection.clock
         # A sender keeps the values of its context alive, so their ids are not reused while it is in here.
         self._by_caller: WeakValueDictionary[_Caller, Sender] = WeakValueDictionary()
+        self._last_caller: _Caller | None = None
+        self._items = self._extra_calls = 0
+        self._has_warned = False
 
     def identify(self) -> Steps[Sender]:
         """Return the sender for an item that is added now.
@@ -78,31 +92,116 @@ class Senders:
         reports the error.
         """
         caller = _caller()
-        sender = self._by_caller.get(caller)
+        sender = earlier = self._by_caller.get(caller)
         if sender is None or self._clock() > sender.fresh_until:
             # Tasks with equal variables get this sender while the functions run, and don't call them again.
-            sender = self._by_caller[caller] = Sender(credentials=object(), fresh_until=math.inf)
+            sender = self._by_caller[caller] = Sender(credentials=object(), fresh_until=math.inf, caller=caller)
             try:
                 with suppress(AuthenticationFailedException):
-                    sender.headers = yield from self._current_headers()
-                    sender.credentials = SENDER.get()
+                    sender.credentials, sender.headers = yield from _current_results(self._functions)
             finally:
                 sender.fresh_until = min(sender.fresh_until, self._clock() + _FRESH_SECONDS)
+            is_waiting = earlier is not None and earlier.fresh_until > -math.inf
+            splits_request = is_waiting and (earlier and earlier.credentials) != sender.credentials
+            self._extra_calls += splits_request or caller != self._last_caller
+        self._last_caller = caller
+        self._count_item()
         return sender
+
+    def _count_item(self) -> None:
+        """Warn once if nearly every item costs a call of the functions, or a request."""
+        self._items += 1
+        if self._items < _WATCHED_ITEMS:
+            return
+        is_costly = self._extra_calls >= _TOO_MANY_CALLS
+        self._items = self._extra_calls = 0
+        if is_costly and not self._has_warned:
+            self._has_warned = True
+            Warnings.function_called_for_each_item(" and ".join(each.argument for _, each in self._functions))
 
     def forget(self) -> None:
         """Call the functions again for the next item of each caller. A thread's next block may serve another user."""
         self._by_caller = WeakValueDictionary()
+        self._items = self._extra_calls = 0
 
-    def _current_headers(self) -> Steps[dict[str, Headers]]:
-        """Return the result of each function by its header's name, except for headers such as trace ids."""
-        results = yield from HeaderSupply(self._functions).call()
-        identifying = credential_in((name, "") for name, _ in self._functions)
-        return {name: tuple(header for header in results if header[0] == name) for name, _ in identifying}
+
+def renew_if_refused(connection: BaseConnection, chunk: Chunk, response: Response) -> Steps[bool]:
+    """Renew the credentials of a chunk if the server or a gateway has just rejected them. Return True if they changed.
+
+    If a role lacks a permission, its key is not outdated.
+    """
+    chunk.sent_as = SENDER.get()
+    is_refused = response.status_code == 401 or (response.status_code == 403 and not is_forbidden(response.text))
+    if chunk.is_renewed or not is_refused:
+        return False
+    yield from renew(connection, chunk.items, keeps_login=False)
+    chunk.is_renewed = any(_has_new_key(item, chunk) for item in chunk.items)
+    return chunk.is_renewed
+
+
+def renew_provider_keys(
+    connection: BaseConnection, chunk: Chunk, rejected: Mapping[Item, str]
+) -> Steps[dict[Item, str]]:
+    """Renew the credentials of the items whose key a provider has rejected. Return the items that have new ones."""
+    if chunk.is_renewed:
+        return {}
+    items = [item for item, reason in rejected.items() if item.sender and is_key_refused(reason)]
+    with suppress(AuthenticationFailedException):
+        yield from renew(connection, items, keeps_login=True)
+    return {item: rejected[item] for item in items if _has_new_key(item, chunk)}
+
+
+def _has_new_key(item: Item, chunk: Chunk) -> bool:
+    return item.sender is not None and item.sender.headers is not None and item.sender.credentials != chunk.sent_as
+
+
+def renew(connection: BaseConnection, items: Sequence[Item], *, keeps_login: bool) -> Steps[None]:
+    """Call the functions again for each caller of these items, and give the items senders with the new results.
+
+    With `keeps_login`, the items keep their key for Weaviate. If their user is gone, the function may return the key of
+    another, so it is asked only after that key was rejected.
+
+    If a function fails, its caller's items stay as they are. If it fails for all callers, its error is raised.
+    """
+    renewed: dict[object, Sender] = {}
+    senders = {_identity(item.sender): item.sender for item in items if item.sender}
+    for number, (identity, sender) in enumerate(senders.items(), 1):
+        try:
+            renewed[identity] = yield InContext(_renewed(connection, sender, keeps_login=keeps_login), sender.context)
+        except AuthenticationFailedException:
+            if number == len(senders) and not renewed:
+                raise
+    for item in items:
+        item.sender = item.sender and renewed.get(_identity(item.sender), item.sender)
+
+
+def _identity(sender: Sender) -> object:
+    return sender.caller, sender.credentials
+
+
+def _renewed(connection: BaseConnection, sender: Sender, *, keeps_login: bool) -> Steps[Sender]:
+    kept = {name: each for name, each in (sender.headers or {}).items() if keeps_login and name == "authorization"}
+    credentials, headers = yield from _current_results(connection.header_functions, kept)
+    if any(each and not headers[name] for name, each in (sender.headers or {}).items()):
+        return sender  # a function no longer knows this caller
+    return replace(sender, credentials=credentials, headers=headers)
+
+
+def _current_results(
+    functions: Iterable[tuple[str, HeaderFunction]], kept: Mapping[str, Headers] | None = None
+) -> Steps[tuple[object, dict[str, Headers]]]:
+    """Return a digest, and the result of each function by its header's name, except for headers such as trace ids."""
+    results = yield from HeaderSupply(functions, kept).call()
+    identifying = credential_in((name, "") for name, _ in functions)
+    return SENDER.get(), {name: tuple(header for header in results if header[0] == name) for name, _ in identifying}
 
 
 def _caller() -> _Caller:
-    values = [(variable, id(value)) for variable, value in copy_context().items() if variable is not SENDER]
+    values = [
+        (variable, value if type(value) is str else id(value))
+        for variable, value in copy_context().items()
+        if variable is not SENDER
+    ]
     return threading.current_thread(), frozenset(values)
 
 

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from weaviate.batch.items import Item
     from weaviate.batch.payloads import Kind
+    from weaviate.batch.senders import Sender
     from weaviate.connect.connection import AsyncConnection
     from weaviate.types import JsonObject
 
@@ -37,6 +38,7 @@ class TaskEngine(Engine):
         """Start over with an empty queue and no tasks. This also runs in the child process after a fork."""
         self._tasks: dict[asyncio.Task[Result], list[Item]] = {}
         self._in_callbacks: set[asyncio.Task[Any] | None] = set()
+        self._requests_of_callbacks: dict[object, asyncio.Task[Any] | None] = {}
         self._turn_ends = 0.0
         self._is_crowded = False
         super().reset()
@@ -63,7 +65,7 @@ class TaskEngine(Engine):
         Return the number of items that are still queued or in flight.
         """
         self._warn_if_stopped()
-        with self._flush(in_callback=asyncio.current_task() in self._tasks) as is_done:
+        with self._flush(in_callback=self._current_task() in self._tasks) as is_done:
             await self._wait(is_done, until)
         return self.queue.number_unfinished()
 
@@ -117,7 +119,7 @@ class TaskEngine(Engine):
     def _other_tasks(self) -> list[asyncio.Task[Result]]:
         """Return the request tasks that run in the current event loop, except the current task."""
         loop = asyncio.get_running_loop()
-        current = asyncio.current_task()
+        current = self._current_task()
         return [task for task in list(self._tasks) if task.get_loop() is loop and task is not current]
 
     def _start_tasks(self) -> None:
@@ -150,14 +152,39 @@ class TaskEngine(Engine):
         result = await self.connection.drive(self._steps(self.connection, items, keep_results=keep_results))
         self._in_callbacks.add(asyncio.current_task())
         try:
-            with self._calling_back():
-                for results in result.lists:
-                    called = self._call_back(results)
-                    if isawaitable(called):
-                        await called
+            for sender, results in result.lists:
+                if sender is None:
+                    await self._report(results)
+                else:
+                    await self._report_as(sender, results)
         finally:
             self._in_callbacks.discard(asyncio.current_task())
         return result
+
+    async def _report(self, results: list[JsonObject]) -> None:
+        with self._calling_back():
+            called = self._call_back(results)
+            if isawaitable(called):
+                await called
+
+    async def _report_as(self, sender: Sender, results: list[JsonObject]) -> None:
+        """Call the callback with the context variables of a sender, which takes a task of its own."""
+        request = asyncio.current_task()
+
+        async def report() -> None:
+            task = asyncio.current_task()
+            self._requests_of_callbacks[task] = request
+            try:
+                await self._report(results)
+            finally:
+                del self._requests_of_callbacks[task]
+
+        await asyncio.create_task(report(), context=sender.context.copy())
+
+    def _current_task(self) -> asyncio.Task[Any] | None:
+        """Return the current task. In a callback, return the task of its request."""
+        task = asyncio.current_task()
+        return self._requests_of_callbacks.get(task, task)
 
     def _end(self, task: asyncio.Task[Result]) -> None:
         """Release the items of a finished task, and start the next tasks unless the task was canceled.

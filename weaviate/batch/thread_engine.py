@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 
     from weaviate.batch.items import Item
     from weaviate.batch.payloads import Kind
-    from weaviate.batch.senders import Sender
     from weaviate.connect.connection import Connection
     from weaviate.types import JsonObject
 
@@ -174,24 +173,31 @@ class ThreadEngine(Engine):
                 if (sender := items[-1].sender) is None:
                     result = self._send(self.connection, items, until, keep_results=keep_results)
                 else:
-                    connection = self._connection_for(sender)
+                    connection = self._connection_for(items)
                     result = sender.context.copy().run(self._send, connection, items, until, keep_results=keep_results)
         finally:
             self._delivering.remove(thread)
         return result
 
-    def _connection_for(self, sender: Sender) -> Connection:
-        """Return the connection for the items of a sender. It hides the thread-local data of another caller."""
+    def _connection_for(self, items: list[Item]) -> Connection:
+        """Return the connection for items with senders. It hides the thread-local data of another caller."""
         thread = threading.current_thread()
-        is_other_caller = thread is not sender.thread and thread not in self._threads
-        return without_thread_data(self.connection) if is_other_caller else self.connection
+        is_only_caller = all(item.sender and item.sender.thread is thread for item in items)
+        return self.connection if is_only_caller or thread in self._threads else without_thread_data(self.connection)
 
     def _send(self, connection: Connection, items: list[Item], until: float | None, *, keep_results: bool) -> Result:
         result = connection.drive(self._steps(connection, items, until, keep_results=keep_results))
-        with self._callback_lock, self._calling_back():
-            for results in result.lists:
-                self._call_back(results)
+        with self._callback_lock:
+            for sender, results in result.lists:
+                if sender is None:
+                    self._report(results)
+                else:
+                    sender.context.copy().run(self._report, results)
         return result
+
+    def _report(self, results: list[JsonObject]) -> None:
+        with self._calling_back():
+            self._call_back(results)
 
     def _start_threads(self) -> None:
         """Start worker threads until there are `num_workers`, and wake up the existing workers."""

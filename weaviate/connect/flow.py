@@ -28,6 +28,7 @@ from weaviate.connect.transport import short_waits
 if TYPE_CHECKING:
     import asyncio
     from collections.abc import Awaitable, Callable, Coroutine, Generator, Sequence
+    from contextvars import Context
 
     from weaviate_rest.operation import Operation
 
@@ -90,6 +91,14 @@ class Call:
     function: Callable[[], object]
 
 
+@dataclass(frozen=True, slots=True)
+class InContext:
+    """A step that runs `steps` with the context variables of another caller. The generator receives their result."""
+
+    steps: Steps[Any]
+    context: Context
+
+
 @dataclass(slots=True)  # a frozen one takes three times as long to create
 class Send:
     """A step that sends one request over a transport. The generator receives the response."""
@@ -142,7 +151,7 @@ class Concurrent:
 
 FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | ShortWait | Divisible | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
-Steps: TypeAlias = "Generator[Send | Pause | Blocking | Call | Together | Detached, Any, T]"
+Steps: TypeAlias = "Generator[Send | Pause | Blocking | Call | InContext | Together | Detached, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
@@ -197,6 +206,8 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
                     result = sleep(step.seconds)
                 elif isinstance(step, (Blocking, Call)):
                     result = step.function()
+                elif isinstance(step, InContext):
+                    result = step.context.copy().run(drive, step.steps, sleep)
                 elif isinstance(step, Detached):
                     result = run_in_thread(partial(drive, sleep=sleep), step.steps, step.seconds)
                 else:
@@ -212,7 +223,9 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
         return value
 
 
-async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object]] | None = None) -> T:
+async def drive_async(  # noqa: C901 - one branch for each kind of step
+    steps: Steps[T], sleep: Callable[[float], Awaitable[object]] | None = None
+) -> T:
     """Run steps in this asyncio task, and return their result."""
     import asyncio
 
@@ -230,6 +243,8 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
                     result = await finish_in_thread(step.function)
                 elif isinstance(step, Call):
                     result = await _call_async(step.function)
+                elif isinstance(step, InContext):
+                    result = await asyncio.create_task(drive_async(step.steps, sleep), context=step.context.copy())
                 elif isinstance(step, Detached):
                     result = await run_in_task(partial(drive_async, sleep=sleep), step.steps, step.seconds)
                 else:

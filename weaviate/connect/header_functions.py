@@ -97,7 +97,7 @@ def check_given_headers(headers: Iterable[tuple[Any, Any]]) -> GivenHeaders:
 class HeaderSupply:
     """Adds the results of a connection's functions to each attempt of one request.
 
-    `kept` has earlier results by the header's name. They are used in place of a call, until the server rejects the key.
+    `kept` has earlier results by the header's name. They are used in place of a call, and the batch renews them.
     """
 
     def __init__(
@@ -133,9 +133,9 @@ class HeaderSupply:
             headers = yield from self._take()
             outcome = yield from send(_with_headers(request, headers), deadline, number)
             is_refused = not isinstance(outcome, WeaviateConnectionError) and outcome.status_code == 401
-            if is_refused and "authorization" in self._functions:
-                self._kept = {}
-                if (newer := (yield from self.call())) != headers:
+            if is_refused and "authorization" in self._functions and not self._kept:
+                newer = yield from self.call()
+                if newer != headers:
                     outcome = yield from send(_with_headers(request, newer), deadline, number)
         except CredentialsUnavailableError as error:
             return error.with_traceback(None)
