@@ -35,10 +35,9 @@ GENERATE = "weaviate-codegen classes --strict --schema schema.json --out library
 STEPS = {
     "Create the class, and import a CSV file": """
         import library
-        import weaviate
         from library import QuickstartArticle as Article
 
-        client = weaviate.Client(ARGUMENTS)
+        client = library.TypedClient(ARGUMENTS)
         client.schema.apply(library)
         result = client.batch.import_objects("articles.csv", Article)
         print(f"{result.stored} rows stored, {len(result.failed)} failed")
@@ -152,7 +151,7 @@ def with_login(step: str, url: str, key_variable: str | None) -> str:
     code = textwrap.dedent(step).lstrip()
     arguments = json.dumps(url, ensure_ascii=False)
     if key_variable and "ARGUMENTS" in code:
-        code = f"import os\n{code}"
+        code = f"import os\nimport weaviate\n{code}"
         arguments += f", weaviate.AuthApiKey(os.environ[{json.dumps(key_variable)}])"
     return code.replace("ARGUMENTS", arguments)
 

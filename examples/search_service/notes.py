@@ -11,7 +11,14 @@ import typing
 from weaviate import classes as wv
 
 __all__ = [
+    "AsyncTenantClient",
+    "AsyncTypedClient",
     "Note",
+    "NoteProperty",
+    "NoteSort",
+    "NoteWhere",
+    "TenantClient",
+    "TypedClient",
     "verify",
 ]
 
@@ -97,9 +104,16 @@ verify = wv.Verifier(
 )
 
 
-def __getattr__(name: str) -> typing.Any:
-    """Return `TypedClient` and the other names that the stub file beside this module declares."""
-    return wv.client_name(globals(), name)
+if typing.TYPE_CHECKING:
+    AsyncTenantClient = wv.strict.AsyncTenantClient
+    AsyncTypedClient = wv.strict.AsyncTypedClient
+    TenantClient = wv.strict.TenantClient
+    TypedClient = wv.strict.TypedClient
+    NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
+    NoteSort: typing.TypeAlias = dict[str, typing.Any]
+    NoteWhere: typing.TypeAlias = dict[str, typing.Any]
+else:
 
-
-__all__ += list(wv.client_names(globals()))  # pyright: ignore[reportUnsupportedDunderAll]
+    def __getattr__(name: str) -> typing.Any:
+        """Return a client, or a type with which pydantic validates a property's name, a sort or a filter."""
+        return wv.client_name(globals(), name)

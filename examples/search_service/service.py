@@ -3,9 +3,9 @@
     uvicorn examples.search_service.service:app
 
 It runs in memory, with stand-ins for the models. Set WEAVIATE_URL for a server that has the modules of OpenAI.
-`sync.py` keeps the notes of a customer in step with a CSV file. This command writes `notes.py` and `notes.pyi`:
+`sync.py` keeps the notes of a customer in step with a CSV file. This command writes `notes.py`:
 
-    weaviate-codegen classes --strict --client --schema notes.schema.json --out notes.py
+    weaviate-codegen classes --strict --schema notes.schema.json --out notes.py
 """
 
 import os

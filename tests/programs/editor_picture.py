@@ -37,7 +37,7 @@ def ask(server, path, code, method, **params):
 def answers(folder):
     """Return the error for the typo, and the public names that complete the unfinished line."""
     schema = ROOT / "examples" / "typed_library" / "library.schema.json"
-    codegen(["classes", "--strict", "--client", f"--schema={schema}", f"--out={folder / 'library.py'}"])
+    codegen(["classes", "--strict", f"--schema={schema}", f"--out={folder / 'library.py'}"])
     settings = {"typeCheckingMode": "standard", "extraPaths": [str(ROOT), str(ROOT / "generated")]}
     (folder / "pyrightconfig.json").write_text(json.dumps(settings))
     with started("basedpyright", folder) as server:

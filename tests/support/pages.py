@@ -43,7 +43,7 @@ def uses_library(page):
 
 
 def write_library(folder):
-    codegen(["classes", "--strict", "--client", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
+    codegen(["classes", "--strict", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
 
 
 def provide_library(folder, monkeypatch):
@@ -57,7 +57,7 @@ def write_memories(folder):
     """Generate the module of the guide to expiry. It is not part of `library`, which needs no setting of a server."""
     [(_, schema)] = blocks(ROOT / "docs" / "guides" / "expiry.md", ("json",))
     (folder / "memories.json").write_text("\n".join(schema))
-    codegen(["classes", "--strict", "--client", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
+    codegen(["classes", "--strict", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
 
 
 def serve_with_stand_ins():
