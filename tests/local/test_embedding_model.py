@@ -1,7 +1,9 @@
 """`ModelVectorizer` runs ONNX models. The one made here looks up the vector of each word, and needs no download."""
 
+import hashlib
 import json
 import math
+import os
 import sys
 
 import onnx
@@ -9,6 +11,8 @@ import pytest
 
 import weaviate
 from tests.local.processes import run, serving
+from tests.support.tools import run_python
+from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.local import ModelVectorizer
 
 pytestmark = pytest.mark.large_package
@@ -113,12 +117,63 @@ def test_the_command_serves_the_hashing_vectorizer():
         assert nearest(client, "the sea") == ["sea", "bread"]
 
 
+COMMIT = "0" * 40
+
+
+def cache_weights_and_tokenizer(cache):
+    """Fill a cache as another program does that needs no settings, and return the model's folder."""
+    cached = cache / "models--tests--words"
+    write_model(cached / "snapshots" / COMMIT)
+    (cached / "refs").mkdir()
+    (cached / "refs" / "main").write_text(COMMIT)
+    return cached
+
+
+class Hub(QuietHandler):
+    """Has the pooling of the model, as Hugging Face would."""
+
+    def do_GET(self):
+        content = b'{"pooling_mode_cls_token": true}'
+        digest = hashlib.sha1(content).hexdigest()
+        if "/tree/" in self.path:
+            self.answer_json(
+                200, [{"type": "file", "path": "1_Pooling/config.json", "size": len(content), "oid": digest}]
+            )
+        else:
+            self.answer(200, content, ("x-repo-commit", COMMIT), ("etag", digest))
+
+    do_HEAD = do_GET
+
+
+def embed_with_cache(cache, environment):
+    program = "from weaviate.local import ModelVectorizer; print(ModelVectorizer('tests/words').vector('sea bread'))"
+    places = {"HF_HOME": str(cache), "HF_HUB_CACHE": str(cache), "HF_HUB_DISABLE_TELEMETRY": "1"}
+    return run_python("-c", program, env=os.environ | places | environment)
+
+
+@pytest.mark.tools
+def test_a_partly_cached_model_gets_its_missing_files_once(tmp_path):
+    cache_weights_and_tokenizer(tmp_path)
+
+    with running(WebServer(Hub)) as hub:
+        online = embed_with_cache(tmp_path, {"HF_ENDPOINT": hub.url, "HF_HUB_OFFLINE": "0"})
+
+    assert online.stdout == embed_with_cache(tmp_path, OFFLINE).stdout == "[1.0, 0.0]\n", online.stderr
+
+
+@pytest.mark.tools
+def test_a_partly_cached_model_is_an_error_without_a_network(tmp_path):
+    cache_weights_and_tokenizer(tmp_path)
+
+    assert "OSError: the model 'tests/words' may be only partly in" in embed_with_cache(tmp_path, OFFLINE).stderr
+
+
 @pytest.mark.tools
 def test_the_command_serves_a_downloaded_model_without_a_network(tmp_path):
-    cached, commit = tmp_path / "models--tests--words", "0" * 40
-    write_model(cached / "snapshots" / commit)
-    (cached / "refs").mkdir()
-    (cached / "refs" / "main").write_text(commit)
+    known_to_be_absent = cache_weights_and_tokenizer(tmp_path) / ".no_exist" / COMMIT
+    (known_to_be_absent / "1_Pooling").mkdir(parents=True)
+    for name in "tokenizer_config.json", "modules.json", "sentence_bert_config.json", "1_Pooling/config.json":
+        (known_to_be_absent / name).touch()
 
     with (
         serving("--model", "tests/words", env=OFFLINE | {"HF_HUB_CACHE": str(tmp_path)}) as served,

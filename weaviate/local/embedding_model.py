@@ -18,10 +18,8 @@ DEFAULT_MODEL = "Xenova/all-MiniLM-L6-v2"
 """The default model. Never change it: stored vectors are comparable only with vectors from the same model."""
 
 _WEIGHTS = ("onnx/model.onnx", "model.onnx")
-_FILES = (
-    *(f"{name}*" for name in _WEIGHTS),  # large models continue in model.onnx_data
-    *("tokenizer.json", "tokenizer_config.json", "modules.json", "sentence_bert_config.json", "1_Pooling/config.json"),
-)
+_SETTINGS = ("tokenizer_config.json", "modules.json", "sentence_bert_config.json", "1_Pooling/config.json")
+_FILES = (*(f"{name}*" for name in _WEIGHTS), "tokenizer.json", *_SETTINGS)  # large models continue in model.onnx_data
 _POOLING_KEYS = {"cls_token": "cls", "mean_tokens": "mean"}
 _POOLED = "sentence_embedding"
 _MOST_TOKENS = 512
@@ -118,17 +116,49 @@ def _model_folder(model: str | os.PathLike[str]) -> Path:
     if not isinstance(model, str) or model.startswith(".") or folder.is_absolute():
         raise FileNotFoundError(f"{folder} is not a folder: give the folder of a model, or its name on Hugging Face")
     download = _package("huggingface_hub").snapshot_download
+    cached = None
     with suppress(OSError, ValueError):
         folder = Path(download(model, allow_patterns=list(_FILES), local_files_only=True))
         if _weights(folder):
-            return folder
+            cached = folder
     try:
-        return Path(download(model, allow_patterns=list(_FILES)))
+        folder = cached or Path(download(model, allow_patterns=list(_FILES)))
     except Exception as error:  # includes the errors of its HTTP library
         reason = str(error).strip().partition("\n")[0]
         raise OSError(
             f"can't download the model {model!r} from Hugging Face: check the network and the name, which looks like "
             f"{DEFAULT_MODEL!r}, or give a folder ({reason})"
+        ) from error
+    if _weights(folder) and _unknown_settings(model, folder):
+        _complete(model, folder)
+    return folder
+
+
+def _unknown_settings(model: str, folder: Path) -> list[str]:
+    """Return the files of settings that are not cached, and that the model may have. Other programs fetch only some."""
+    if model == DEFAULT_MODEL:  # its settings are the defaults
+        return []
+    if (folder.parent.parent / "trees" / f"{folder.name}.json").is_file():
+        return []  # newer versions of huggingface_hub keep this list of files, and have checked the folder against it
+    look_up = _package("huggingface_hub").try_to_load_from_cache
+    return [name for name in _SETTINGS if look_up(model, name, revision=folder.name) is None]
+
+
+def _complete(model: str, folder: Path) -> None:
+    """Download the missing settings of a cached revision. The cache also remembers which ones don't exist."""
+    hub = _package("huggingface_hub")
+    try:
+        hub.snapshot_download(model, revision=folder.name, allow_patterns=list(_FILES))
+        for name in _unknown_settings(model, folder):  # offline, that call returns as if all were well
+            try:
+                hub.hf_hub_download(model, name, revision=folder.name)
+            except hub.errors.HfHubHTTPError as error:
+                if getattr(error.response, "status_code", None) != 404:
+                    raise
+    except Exception as error:  # includes the errors of its HTTP library
+        raise OSError(
+            f"the model {model!r} may be only partly in the cache, and its other files can't be downloaded from "
+            f"Hugging Face: load it once with a network. To use the files as they are, give the folder {folder}"
         ) from error
 
 
