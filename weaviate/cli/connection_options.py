@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -35,6 +36,12 @@ def add_connection_options(parser: argparse.ArgumentParser, side: str = "") -> N
         help=HEADER_HELP,
     )
     group.add_argument(f"{prefix}ca", metavar="FILE", help="certificate authority to trust")
+    group.add_argument(
+        f"{prefix}timeout",
+        metavar="SECONDS",
+        type=float,
+        help="longest wait without progress (default: 10 to connect, 60 to read)",
+    )
 
 
 def connect(
@@ -53,6 +60,9 @@ def connect(
     option = f"--{side}-" if side else "--"
     key_variable: str | None = getattr(args, f"{prefix}api_key_env")
     headers: list[str] = getattr(args, f"{prefix}header")
+    timeout: float | None = getattr(args, f"{prefix}timeout")
+    if timeout is not None and not 0 < timeout < math.inf:
+        raise UsageError(f"{option}timeout must be a number of seconds greater than 0, {timeout:g} was given")
     if not _is_url(place):
         if key_variable or headers:
             raise UsageError(f"{option}api-key-env and {option}header are for servers, {place} is a local file")
@@ -65,6 +75,7 @@ def connect(
     return Client(
         place.rstrip("/").removesuffix("/v1"),
         auth_client_secret=key,
+        timeout_config=timeout or (10, 60),
         additional_headers=dict(_header(text, f"{option}header") for text in headers),
         verify=getattr(args, f"{prefix}ca") or True,
         trust_env=True,

@@ -10,7 +10,7 @@ import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.loopback import Loopback, respond, server_context
+from tests.support.loopback import Loopback, respond, server_context, silence
 from tests.support.tools import run_python
 from tests.unit.cli.commands import Command, Finished
 
@@ -153,3 +153,18 @@ def test_commands_of_weaviate_cli_say_how_to_install_it(command: Command) -> Non
 
     assert (done.status, done.out) == (2, "")
     assert "schema import is a command of weaviate-cli 2, which is not installed: pip install --no-deps" in done.err
+
+
+@pytest.mark.stress
+def test_the_timeout_option_ends_the_wait_for_a_silent_server(command: Command) -> None:
+    with Loopback(silence) as server:
+        finished = command("schema", "show", "--url", server.url, "--timeout", 1)
+
+    assert "the total timeout of 3 s" in finished.err or "within 1.0 s" in finished.err
+
+
+@pytest.mark.parametrize("seconds", ["0", "nan", "inf"])
+def test_a_timeout_must_be_a_positive_number(command: Command, seconds: str) -> None:
+    finished = command("schema", "show", "--url", ":memory:", "--timeout", seconds)
+
+    assert f"--timeout must be a number of seconds greater than 0, {seconds} was given" in finished.err
