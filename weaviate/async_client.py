@@ -13,6 +13,7 @@ from weaviate.aio.client_members import AsyncClientMembers
 from weaviate.connect import startup
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.retry import RetryPolicy
+from weaviate.connect.tracebacks import HiddenSecrets
 from weaviate.connect.transport import ThreadTransport
 
 if TYPE_CHECKING:
@@ -84,7 +85,8 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
 
     async def _start(self) -> None:
         server, connection = self._server, self._connection.origin
-        connection.open(await _open_transport(server, self._config))
+        with HiddenSecrets():
+            connection.open(await _open_transport(server, self._config))
         transports = partial(_provider_transports, server)
         steps = startup.start(connection, self._auth, transports, self._startup_period)
         try:
@@ -109,7 +111,7 @@ async def _open_transport(server: ServerArguments, config: Config) -> AsyncTrans
             return server.transport
         from weaviate.connect.user_transport import AsyncUserTransport
 
-        return AsyncUserTransport(server.transport, server.address())
+        return AsyncUserTransport(server.transport, server.address(), config.max_response_bytes)
     from weaviate.connect.async_http import AsyncHttpTransport
 
     transport = server.server_http(AsyncHttpTransport, config)

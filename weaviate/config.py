@@ -77,7 +77,8 @@ class Config:
     """Additional settings of a client.
 
     `retry`: None turns retries off.
-    `total_timeout`: seconds for a call with all its retries, by default three times the read timeout.
+    `total_timeout`: seconds for a call with all its retries, by default three times the read timeout plus the time
+    of uploads and downloads.
     `max_response_bytes`: the largest response that is read.
     `validation`: how queries and schemas are checked before they are sent. "static" checks keys and types, and warns
     about unknown keys. "schema" raises for unknown keys of a query, and also checks queries against the server's

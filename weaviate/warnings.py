@@ -62,6 +62,17 @@ class Warnings:
     token_refresh_failed = _Warning(
         UserWarning, "Con001: the refresh of the access token failed, and will be tried again: {}"
     )
+    unused_with_transport = _Warning(
+        UserWarning,
+        "These settings have no effect on the requests that transport= sends: {}. Configure the transport instead, "
+        "as in httpx2.HTTPTransport(proxy=..., verify=...).",
+    )
+    proxy_key_unused = _Warning(
+        UserWarning,
+        'The key {!r} of proxies has no effect. Use "http", "https", "all", or a key for one host such as '
+        '"https://example.com". The value None gives a direct connection.',
+    )
+    certificate_unused = _Warning(UserWarning, "cert has no effect: {}.")
     manual_batching = _Warning(
         DeprecationWarning,
         "Dep002: sending a batch by hand is slow. client.batch.configure(batch_size=100) sends full batches "

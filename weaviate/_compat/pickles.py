@@ -37,6 +37,7 @@ _ADDED: dict[str, State] = {
     "TypedProperty": {"is_required": False},
     "WeaviateDatasink": {"_checked_class": None},
     "_FieldReader": {"class_has_code": True, "_offers_typed_objects": False, "_problem": None},
+    "_UserTransport": {"_max_response_bytes": 2**30},
 }
 """By class, the attributes that old pickles lack. A dataclass needs no row: its new fields go last, with defaults."""
 

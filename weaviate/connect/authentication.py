@@ -44,8 +44,8 @@ class ClientAuth:
     login: OidcAuth | None
 
     @classmethod
-    def check(cls, additional: Any, credentials: Any, url: ServerUrl) -> ClientAuth:
-        """Validate a client's `additional_headers` and `auth_client_secret`, and combine them.
+    def check(cls, additional: Any, credentials: Any, url: ServerUrl, defaults: GivenHeaders = ()) -> ClientAuth:
+        """Validate a client's `additional_headers` and `auth_client_secret`, and add them to the `defaults`.
 
         Error messages never contain a secret.
         """
@@ -59,7 +59,7 @@ class ClientAuth:
         # As in v3, a header without a value is left out: {"X-OpenAI-Api-Key": os.getenv("OPENAI_APIKEY")}.
         items = cast("Mapping[Any, Any]", additional or {}).items()
         given = check_given_headers((name, value) for name, value in items if value is not None)
-        headers = dict((*cluster_headers(url), *given))
+        headers = dict((*defaults, *cluster_headers(url), *given))
         authorization = headers.pop("authorization", None)
         if credentials is not None and authorization is not None:
             Warnings.auth_header_and_auth_secret()

@@ -44,6 +44,7 @@ from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import SLOW_SECONDS, will_pass
 from weaviate.connect.server_apis import LOCAL_TIME_HEADER, ServerApis
+from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import Deadline, Request, Timeouts, connection_error, extend_message, shortest
 from weaviate.exceptions import (
     QueryValueError,
@@ -228,9 +229,10 @@ class BaseConnection:
         If the program uses OpenTelemetry, the flow runs in one span. `batch_size` is an attribute of that span.
         """
         if self.tracing and "opentelemetry.trace" in sys.modules:
-            from weaviate.connect.tracing import traced
+            from weaviate.connect.tracing import TracedCall
 
-            flow = traced(flow, self.url, batch_size, with_queries=self.trace_queries)
+            call = TracedCall(self.url, batch_size, self.trace_queries, lambda: self._transport)
+            return intercept(self._steps(call.run(flow)), call.propagate)
         return self._steps(flow)
 
     def _steps(self, flow: Flow[T]) -> Steps[T]:  # noqa: C901 - one branch for each kind of step
@@ -259,6 +261,7 @@ class BaseConnection:
                         steps = intercept(steps, self._raise_if_cut) if is_divisible else steps
                         response = yield from intercept(steps, partial(self._wait, short_wait)) if short_wait else steps
                 except (WeaviateBaseError, OSError, SlowResponseError, ResponseCutError) as error:
+                    hide_secrets(error)  # the flow may keep it
                     step = flow.throw(error)
                 else:
                     step = flow.send(response)

@@ -23,6 +23,7 @@ from functools import partial
 from queue import Empty, Queue, SimpleQueue
 from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypeVar, cast
 
+from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import short_waits
 
 if TYPE_CHECKING:
@@ -194,7 +195,7 @@ def blocking(function: Callable[..., T], *arguments: object) -> Flow[T]:
     return cast("T", (yield Blocking(partial(function, *arguments))))
 
 
-def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
+def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:  # noqa: C901 - as in `drive_async`
     """Run steps in this thread, and return their result."""
     try:
         step = next(steps)
@@ -213,6 +214,7 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
                 else:
                     result = _drive_together(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it
+                hide_secrets(error)
                 errors = [error]
             else:
                 step = steps.send(result)
@@ -221,6 +223,9 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
     except StopIteration as stop:
         value: T = stop.value
         return value
+    except BaseException as error:
+        hide_secrets(error)
+        raise
 
 
 async def drive_async(  # noqa: C901 - one branch for each kind of step
@@ -250,6 +255,7 @@ async def drive_async(  # noqa: C901 - one branch for each kind of step
                 else:
                     result = await _drive_together_async(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it
+                hide_secrets(error)
                 errors = [error]
             else:
                 step = steps.send(result)
@@ -258,6 +264,9 @@ async def drive_async(  # noqa: C901 - one branch for each kind of step
     except StopIteration as stop:
         value: T = stop.value
         return value
+    except BaseException as error:
+        hide_secrets(error)
+        raise
 
 
 async def finish_in_thread(function: Callable[[], T]) -> T:

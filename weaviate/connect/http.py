@@ -20,11 +20,10 @@ import httpcore2
 
 from weaviate._core.arguments import release_numbers
 from weaviate.config import MAX_CONNECTIONS
-from weaviate.connect.network import Network, is_loopback
+from weaviate.connect.network import Network, default_headers
 from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections
 from weaviate.connect.streams import Backend, is_end_of_wait
-from weaviate.connect.transport import Response, request_error, short_waits, shortest
-from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
+from weaviate.connect.transport import Response, request_error, short_waits, shortest, too_large_error
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -35,6 +34,7 @@ if TYPE_CHECKING:
     from weaviate.connect.pool import RawResponse
     from weaviate.connect.speedups import HttptoolsConnection
     from weaviate.connect.transport import Deadline, Request
+    from weaviate.exceptions import WeaviateConnectionError
 
 
 _OLDEST_HTTPTOOLS = (0, 6, 3)
@@ -83,9 +83,8 @@ class HttpTranslation:
         return str(self._url) if self._proxy is not None and self._url.scheme == "http" else self._url.prefix
 
     @cached_property
-    def _headers(self) -> dict[str, str]:
-        # On loopback, compressing takes longer than sending.
-        return {"host": self._url.netloc} | ({} if is_loopback(self._url) else {"accept-encoding": "gzip"})
+    def _default_headers(self) -> dict[str, str]:
+        return {"host": self._url.netloc} | default_headers(self._url)
 
     @property
     def proxies(self) -> dict[str, str]:
@@ -134,7 +133,7 @@ class HttpTranslation:
 
     def _encode(self, request: Request) -> tuple[Head, bytes | None]:
         """Return the request line with the headers, and the body. A body of None is sent without Content-Length."""
-        headers, content = self._headers.copy(), request.content
+        headers, content = self._default_headers.copy(), request.content
         headers.update(request.headers)
         headers.pop("content-length", None)
         if content is None and request.method in {"POST", "PUT", "PATCH"}:
@@ -146,14 +145,15 @@ class HttpTranslation:
         headers = {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in pairs}
         if len(headers) < len(pairs):
             headers = _joined(pairs)
-        limit, encoding = self._max_response_bytes, headers.get("content-encoding", "").lower()
-        if content and encoding in {"gzip", "x-gzip", "deflate"}:
-            content = _decompress(content, limit)
+        limit = self._max_response_bytes
+        if content and "content-encoding" in headers:
+            for encoding in reversed(headers["content-encoding"].lower().replace(",", " ").split()):
+                if encoding in {"gzip", "x-gzip", "deflate"}:
+                    content = _decompress(content, limit, may_be_raw=encoding == "deflate")
+                if len(content) > limit:
+                    break
         if len(content) > limit:
-            raise ResponseCannotBeDecodedException(
-                f"{request.method} {request.template}, a response of more than max_response_bytes ({limit})",
-                Response(status, headers, content[:SNIPPET_LENGTH]),
-            )
+            raise too_large_error(request, Response(status, headers, content), limit)
         return Response(status, headers, content)
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
@@ -177,14 +177,16 @@ def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
     return {name: ("\n" if name == "set-cookie" else ", ").join(dict.fromkeys(given)) for name, given in values.items()}
 
 
-def _decompress(content: bytes, limit: int) -> bytes:
+def _decompress(content: bytes, limit: int, *, may_be_raw: bool) -> bytes:
     """Decompress a gzip or deflate body, which may be several concatenated gzip streams.
 
-    Stops after `limit` + 1 bytes, so that the caller can detect a body that is too large.
+    Stops after `limit` + 1 bytes, so that the caller can detect a body that is too large. `may_be_raw` allows
+    deflate without the header of zlib, as some proxies send it.
     """
+    has_header = content.startswith(b"\x1f\x8b") or int.from_bytes(content[:1]) % 16 == zlib.DEFLATED
     parts: list[bytes] = []
     while limit >= 0 and (not parts or content.startswith(b"\x1f\x8b")):
-        decoder = zlib.decompressobj(wbits=47)
+        decoder = zlib.decompressobj(wbits=-15 if may_be_raw and not has_header else 47)
         parts.append(decoder.decompress(content, limit + 1))
         content, limit = decoder.unused_data, limit - len(parts[-1])
         if limit >= 0 and not decoder.eof:

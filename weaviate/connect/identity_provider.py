@@ -6,10 +6,12 @@ import base64
 import ipaddress
 import logging
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Self, TypeAlias
-from urllib.parse import unquote_plus, urlencode, urlsplit
+from urllib.parse import unquote_plus, urlencode, urljoin, urlsplit
 
+from weaviate._compat.pickles import upgrade_pickles
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import Send
 from weaviate.connect.header_functions import CredentialsUnavailableError
@@ -33,11 +35,14 @@ if TYPE_CHECKING:
 Form: TypeAlias = tuple[tuple[str, str], ...]
 
 MAX_RESPONSE_BYTES = 2**20
-_READ_TIMEOUT = 5.0
-_TOTAL_TIMEOUT = 10.0
+_LEAST_SECONDS = 10.0
+_MAX_REDIRECTS = 5
 _ACCEPT = ("accept", "application/json")
 _FORM = ("content-type", "application/x-www-form-urlencoded")
 _PUBLIC_FIELDS = frozenset({"grant_type", "username", "scope", "client_id"})
+_ERRORS_OF_GRANTS = ("invalid_grant", "invalid_scope", "unsupported_grant_type")
+"""The errors that are not about the client secret. For that, providers use many other codes, or none."""
+
 _LOG = logging.getLogger("weaviate")
 
 
@@ -46,7 +51,7 @@ class GrantRefusedError(AuthenticationFailedException):
 
 
 class ClientRefusedError(GrantRefusedError):
-    """The identity provider rejected the client secret, or the way in which it was sent."""
+    """The identity provider may have rejected the client secret, or the way in which it was sent."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +94,15 @@ class Endpoint:
         path = parts.path or "/"
         return cls(origin, f"{path}?{parts.query}" if parts.query else path)
 
+    def redirected(self, location: str, server: ServerUrl) -> Self:
+        """Return the target of a redirect. It must be safe as in `parse`, and must not leave https."""
+        with suppress(ValueError):  # `parse` reports it
+            location = urljoin(str(self), location)
+        target = self.parse(location, "OpenID configuration", server)
+        if self.origin.scheme == "https" and target.origin.scheme != "https":
+            raise AuthenticationFailedException(f"login failed: {self} redirects to {target}, which must use https")
+        return target
+
     @property
     def path(self) -> str:
         """The path without its query."""
@@ -114,17 +128,29 @@ def _is_local(host: str) -> bool:
     return address.is_loopback or address.is_link_local or address.is_unspecified
 
 
+@upgrade_pickles
 @dataclass(frozen=True, slots=True)
 class IdentityProvider:
-    """Sends requests to an identity provider, with none of the client's headers. Redirects are not followed."""
+    """Sends requests to an identity provider, with none of the client's headers.
+
+    A request may take the client's `connect_timeout`, and at least 10 seconds. Each of its steps may take half of that.
+    The read timeout would be too long, because a call waits for a refresh although its token is still valid.
+    """
 
     transports: TransportFactory
     clock: Callable[[], float] = time.monotonic
+    connect_timeout: float = 0
 
-    def get(self, endpoint: Endpoint) -> Steps[dict[str, Any]]:
-        """Return the JSON object at a URL."""
-        request = Request("GET", endpoint.target, (_ACCEPT,), template=endpoint.path)
-        return _document((yield from self._send(endpoint, request)), endpoint)
+    def get(self, endpoint: Endpoint, server: ServerUrl) -> Steps[dict[str, Any]]:
+        """Return the JSON object at a URL. Follows redirects to URLs that are safe for a login at `server`."""
+        for _ in range(_MAX_REDIRECTS + 1):
+            request = Request("GET", endpoint.target, (_ACCEPT,), template=endpoint.path)
+            response = yield from self._send(endpoint, request)
+            location = response.headers.get("location")
+            if not location or not 300 <= response.status_code < 400:
+                return _document(response, endpoint)
+            endpoint = endpoint.redirected(location, server)
+        raise AuthenticationFailedException(f"login failed: too many redirects to {endpoint}")
 
     def post(self, endpoint: Endpoint, form: Form, *, basic: bool = False) -> Steps[dict[str, Any]]:
         """Post a form and return the JSON object of the response. Raises `GrantRefusedError` if it is rejected.
@@ -140,13 +166,13 @@ class IdentityProvider:
         response = yield from self._send(endpoint, request)
         if response.status_code in {400, 401, 403}:
             reason = _reason(response, form)
-            kind = ClientRefusedError if _error_code(response) == "invalid_client" else GrantRefusedError
+            kind = GrantRefusedError if _error_code(response) in _ERRORS_OF_GRANTS else ClientRefusedError
             raise kind(f"login failed: {endpoint} responded with status {response.status_code}{reason}")
         return _document(response, endpoint)
 
     def _send(self, endpoint: Endpoint, request: Request) -> Steps[Response]:
-        started = self.clock()
-        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, started + _TOTAL_TIMEOUT, self.clock, _TOTAL_TIMEOUT)
+        started, total = self.clock(), max(self.connect_timeout, _LEAST_SECONDS)
+        limits = Deadline(total / 2, total / 2, started + total, self.clock, total)
         try:
             response: Response | None = yield Send(self.transports(endpoint.origin), request, limits)
         except ResponseCannotBeDecodedException:

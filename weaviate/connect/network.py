@@ -10,17 +10,19 @@ from typing import TYPE_CHECKING, cast
 
 from weaviate._core.arguments import check_type, path_text, type_name
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.transport import USER_AGENT
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Generator
+    from collections.abc import Generator, Mapping
 
     import httpx2
 
     from weaviate.types import Certificate, Proxies, Verify
 
-_CA_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
+_PROXY_SCHEMES = ("http", "https", "all")
 
 _NO_TLS = frozenset({"HTTP_REQUEST", "PACKET_LENGTH_TOO_LONG", "UNKNOWN_PROTOCOL", "WRONG_VERSION_NUMBER"})
 """The reasons that OpenSSL reports when the other side answers without TLS."""
@@ -40,7 +42,8 @@ class Network:
     """Settings for connections to Weaviate, identity providers and other servers.
 
     `proxies`: one URL for all servers, or a dict with the keys "http", "https" and "all". With `trust_env`, the
-    environment variables HTTP_PROXY, HTTPS_PROXY, ALL_PROXY and NO_PROXY apply if `proxies` is None.
+    environment variables HTTP_PROXY, HTTPS_PROXY, ALL_PROXY and NO_PROXY apply if `proxies` is None. Keys in the style
+    of requests and httpx, such as "https://" and "https://example.com", work too.
 
     `verify`: True for the certificate authorities of SSL_CERT_FILE, REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE or the operating
     system, False for no verification, a file or folder of certificates, or an `ssl.SSLContext`.
@@ -75,10 +78,26 @@ class Network:
             if needs_no_proxy(server):
                 return None
             proxies = getproxies()
-        proxy = proxies if isinstance(proxies, str) else proxies.get(server.scheme, proxies.get("all"))
+        proxy = proxies if isinstance(proxies, str) else _select_proxy(proxies, server)
         if not proxy:
             return None
         return ServerUrl.parse(proxy if "://" in proxy else f"http://{proxy}", "the proxy")
+
+    def warn_of_unused(self, server: ServerUrl) -> None:
+        """Warn of settings that were probably meant for this server, and have no effect."""
+        if self._cert and server.scheme == "http" and self.proxy_for(server) is None:
+            Warnings.certificate_unused(f"{server} does not use TLS. Use https, or omit cert")
+        if self._proxies is None or isinstance(self._proxies, str):
+            return
+        is_direct = not _select_proxy(self._proxies, server)
+        for key, value in self._proxies.items():
+            if not value or str(key).partition("://")[0] in _PROXY_SCHEMES:
+                continue
+            if key not in {"no", "no_proxy"}:
+                if is_direct:
+                    Warnings.proxy_key_unused(key)
+            elif not is_direct and server.host.endswith(tuple(value.replace(",", " ").split())):
+                Warnings.proxy_key_unused(key)
 
     def proxies_by_scheme(self) -> dict[str, str]:
         """Return the proxies for "http" and "https", as the attribute `proxies` of v3's connection has them."""
@@ -110,6 +129,8 @@ class Network:
 
     def _create_ssl_context(self) -> ssl.SSLContext:
         if isinstance(self._verify, ssl.SSLContext):
+            if self._cert:
+                _add_certificate(self._verify, self._cert)
             return self._verify
         if self._verify is False:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -120,6 +141,25 @@ class Network:
         if self._cert:
             _load_certificate(context, *self._cert)
         return context
+
+
+def _select_proxy(proxies: Mapping[str, str | None], server: ServerUrl) -> str | None:
+    """Return the value of the most specific key that matches a server."""
+    labels = server.host.split(".")
+    domains = [".".join(labels[start:]) for start in range(1, len(labels))]
+    hosts = [f"[{server.host}]", server.host, f"*{server.host}"]
+    hosts += [*(f"{wildcard}{domain}" for domain in domains for wildcard in ("*.", "*")), "*"]
+    places = [*(f"{host}:{server.port}" for host in hosts), *hosts]
+    keys = [f"{scheme}://{place}" for place in places for scheme in (server.scheme, "all")]
+    keys += [server.scheme, f"{server.scheme}://", "all", "all://"]
+    return next((proxies[key] for key in keys if key in proxies), None)
+
+
+def default_headers(server: ServerUrl) -> dict[str, str]:
+    """Return the headers that an HTTP client sends unasked. Firewalls reject requests that lack the first two."""
+    headers = dict([USER_AGENT, ("accept", "*/*")])
+    # On loopback, compressing takes longer than sending.
+    return headers if is_loopback(server) else headers | {"accept-encoding": "gzip"}
 
 
 def is_loopback(server: ServerUrl) -> bool:
@@ -185,7 +225,7 @@ def open_url(url: str) -> Generator[httpx2.Response]:
         direct = needs_no_proxy(ServerUrl.parse(f"{parts.scheme}://{parts.netloc.decode()}"))
         with (
             httpx2.Client(verify=context, follow_redirects=True, timeout=60, trust_env=not direct) as client,
-            client.stream("GET", url) as response,
+            client.stream("GET", url, headers=[USER_AGENT]) as response,
         ):
             if response.is_error:
                 raise WeaviateConnectionError(f"GET {url} failed with status {response.status_code}")
@@ -215,20 +255,42 @@ def _check_certificate(cert: object) -> tuple[str, ...]:
 
 def _verifying_context(verify: bool | str) -> ssl.SSLContext:
     if isinstance(verify, str):
-        source, path = "verify", verify
-    else:
-        source = next((name for name in _CA_VARIABLES if os.environ.get(name)), "")
-        if not source:
-            from httpcore2 import default_ssl_context
+        return _trusting({"verify": verify})
+    # httpx reads the first variable, and the v3 client reads the second.
+    variables = "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE" if os.environ.get("REQUESTS_CA_BUNDLE") else "CURL_CA_BUNDLE"
+    if paths := {name: os.environ[name] for name in variables if os.environ.get(name)}:
+        return _trusting(paths)
+    from httpcore2 import default_ssl_context
 
-            return default_ssl_context()
-        path = os.environ[source]
+    return default_ssl_context()
+
+
+def _trusting(paths: Mapping[str, str]) -> ssl.SSLContext:
+    """Return a context that trusts the authorities in files or folders. `ValueError` if none of them can be loaded."""
+    context: ssl.SSLContext | None = None
+    problems: list[str] = []
+    for path, source in {path: source for source, path in paths.items()}.items():  # often, both name one file
+        file, folder = (None, path) if os.path.isdir(path) else (path, None)  # noqa: PTH112 - no pathlib for this
+        try:
+            if context is None:
+                context = ssl.create_default_context(cafile=file, capath=folder)
+            else:
+                context.load_verify_locations(file, folder)
+        except OSError as error:
+            problems.append(f"can't load the certificate authorities of {source} from {path!r}: {error}")
+    if context is None:
+        raise ValueError("; ".join(problems))
+    return context
+
+
+def _add_certificate(context: ssl.SSLContext, cert: tuple[str, ...]) -> None:
+    """Load a client certificate into the user's context, or warn: the context may have a certificate already."""
     try:
-        if os.path.isdir(path):  # noqa: PTH112 - no pathlib for one question
-            return ssl.create_default_context(capath=path)
-        return ssl.create_default_context(cafile=path)
-    except OSError as error:
-        raise ValueError(f"can't load the certificate authorities of {source} from {path!r}: {error}") from error
+        _load_certificate(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT), *cert)  # a failure would damage the user's context
+    except ValueError as error:
+        Warnings.certificate_unused(error)
+    else:
+        _load_certificate(context, *cert)
 
 
 def _load_certificate(context: ssl.SSLContext, certificate: str, key: str | None = None, password: str = "") -> None:

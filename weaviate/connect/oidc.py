@@ -49,6 +49,7 @@ def log_in(
     transports: TransportFactory,
     *,
     clock: Callable[[], float] = time.monotonic,
+    connect_timeout: float = 0,
 ) -> Steps[Login]:
     """Log in at the server's identity provider, and return a `Login` that holds and refreshes the access token.
 
@@ -65,8 +66,8 @@ def log_in(
             "set AUTHENTICATION_OIDC_CLIENT_ID on the server"
         )
     metadata_url = Endpoint.parse(configuration.get("href"), "OpenID configuration", server)
-    provider = IdentityProvider(transports, clock)
-    metadata = yield from provider.get(metadata_url)
+    provider = IdentityProvider(transports, clock, connect_timeout)
+    metadata = yield from provider.get(metadata_url, server)
     endpoint = Endpoint.parse(metadata.get("token_endpoint"), "token endpoint", server)
     scopes = _scopes(configuration.get("scopes"))
     if isinstance(credentials, AuthBearerToken):

@@ -197,4 +197,5 @@ def _log_in(
     else:
         from weaviate.connect import oidc
 
-        connection.use_login((yield from oidc.log_in(credentials, configuration, url, transports())))
+        steps = oidc.log_in(credentials, configuration, url, transports(), connect_timeout=connection.timeouts.connect)
+        connection.use_login((yield from steps))

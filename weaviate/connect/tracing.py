@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from contextlib import suppress
 from contextvars import Context
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 from urllib.parse import urlsplit
 
 from opentelemetry import context, trace
 
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import Blocking, Concurrent, Divisible, OneDeadline, Pause, ShortWait, intercept
+from weaviate.connect.flow import Blocking, Concurrent, Divisible, OneDeadline, Pause, Send, ShortWait, intercept
 from weaviate.connect.message_api import batch_errors
 from weaviate.connect.transport import Request
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, item_error
@@ -22,7 +22,9 @@ from weaviate.types import is_list, is_object
 from weaviate.version import __version__
 
 if TYPE_CHECKING:
-    from weaviate.connect.flow import Flow, FlowStep
+    from collections.abc import Callable
+
+    from weaviate.connect.flow import Flow, FlowStep, Steps
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
 
@@ -31,38 +33,52 @@ T = TypeVar("T")
 _TRACER = trace.get_tracer("weaviate", __version__)
 
 
-def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queries: bool = False) -> Flow[T]:
-    """Run a flow in a span that is named after its first request."""
-    call = _Call(url, batch_size, with_queries)
-    try:
-        result = yield from intercept(flow, call.send)
-    except UnexpectedStatusCodeException as error:
-        _fail(call.span, str(error.status_code))
-        raise
-    except BaseException as error:
-        _fail(call.span, "cancelled" if isinstance(error, GeneratorExit) else type(error).__qualname__)
-        raise
-    else:
-        if call.last and call.span.is_recording() and (error_type := _error_type(call.last, result, batch_size)):
-            _fail(call.span, error_type)
-        return result
-    finally:
-        call.span.end()
-
-
 @dataclass
-class _Call:
-    """The tracing state of one flow. The first request starts the span, and each request adds attributes to it."""
+class TracedCall:
+    """The tracing state of one flow. The first request starts the span, and each request adds attributes to it.
+
+    `transport` returns the transport to Weaviate.
+    """
 
     url: str
     batch_size: int | None
     with_queries: bool
+    transport: Callable[[], object]
     span: trace.Span = trace.INVALID_SPAN
     last: Response | None = None
     retries: int = 0
     queries: tuple[str, ...] = ()
 
-    def send(self, step: FlowStep) -> Flow[Response]:
+    def run(self, flow: Flow[T]) -> Flow[T]:
+        """Run a flow in a span that is named after its first request."""
+        try:
+            result = yield from intercept(flow, self._send)
+        except UnexpectedStatusCodeException as error:
+            _fail(self.span, str(error.status_code))
+            raise
+        except BaseException as error:
+            _fail(self.span, "cancelled" if isinstance(error, GeneratorExit) else type(error).__qualname__)
+            raise
+        else:
+            if self.last and self.span.is_recording() and (kind := _error_type(self.last, result, self.batch_size)):
+                _fail(self.span, kind)
+            return result
+        finally:
+            self.span.end()
+
+    def propagate(self, step: Any) -> Steps[Any]:
+        """Pass a step on. If it sends a request, the span is the current one meanwhile, and Weaviate gets its id."""
+        if not isinstance(step, Send) or not self.span.get_span_context().is_valid:
+            return (yield step)
+        if step.transport is self.transport():
+            step = Send(step.transport, _with_trace_headers(step.request, self.span), step.deadline)
+        token = context.attach(trace.set_span_in_context(self.span))
+        try:
+            return (yield step)
+        finally:
+            context.detach(token)
+
+    def _send(self, step: FlowStep) -> Flow[Response]:
         if isinstance(step, (Pause, OneDeadline, ShortWait, Divisible, Blocking, Concurrent)):
             return (yield step)
         if self.span is trace.INVALID_SPAN:
@@ -83,6 +99,18 @@ class _Call:
         if attempts > 1:
             self.retries += attempts - 1
             self.span.set_attribute("http.request.resend_count", self.retries)
+
+
+def _with_trace_headers(request: Request, span: trace.Span) -> Request:
+    """Add the headers of the program's propagators, unless the user has set one. Baggage is left out: it is data."""
+    from opentelemetry.propagate import inject
+
+    given: dict[str, str] = {}
+    inject(given, trace.set_span_in_context(span, context.Context()))
+    headers = {name.lower(): value for name, value in given.items()}
+    if any(name in headers for name, _ in request.headers):
+        return request
+    return replace(request, headers=(*request.headers, *headers.items()))
 
 
 def span_context() -> Context:

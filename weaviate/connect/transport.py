@@ -16,11 +16,20 @@ from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, cast, runti
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type
-from weaviate.exceptions import SNIPPET_LENGTH, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.exceptions import (
+    SNIPPET_LENGTH,
+    ResponseCannotBeDecodedException,
+    WeaviateBaseError,
+    WeaviateConnectionError,
+    WeaviateTimeoutError,
+)
+from weaviate.version import __version__
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
     from types import ModuleType
+
+USER_AGENT = ("user-agent", f"weaviate-typed/{__version__}")
 
 LARGE_BODY = 2**17
 """The size in bytes above which glibc maps each block separately, until `keep_freed_memory` is called."""
@@ -285,6 +294,14 @@ def request_error(
         reason = f"no {'response' if sent else 'connection'} within {limit}"
     return connection_error(
         f"{operation} of {url} timed out: {reason}", "ReadTimeout" if sent else "ConnectTimeout", sent
+    )
+
+
+def too_large_error(request: Request, response: Response, limit: int) -> ResponseCannotBeDecodedException:
+    """Create the exception for a response of more than `limit` bytes. It keeps only the beginning of the body."""
+    return ResponseCannotBeDecodedException(
+        f"{request.method} {request.template}, a response of more than max_response_bytes ({limit})",
+        Response(response.status_code, response.headers, response.content[:SNIPPET_LENGTH]),
     )
 
 

@@ -13,6 +13,7 @@ import textwrap
 import threading
 import time
 import warnings
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -27,9 +28,11 @@ from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.version import __version__
 
 GET = Request("GET", "/v1/schema", (("content-type", "application/json"),), template="/schema", repeatable=True)
 POST = Request("POST", "/v1/objects", (("x-key", "k"),), b'{"class":"A"}', "/objects")
+DEFAULTS = [("user-agent", f"weaviate-typed/{__version__}"), ("accept", "*/*")]
 SOON = Deadline(20, 20)
 
 
@@ -45,7 +48,12 @@ def test_a_request_and_its_response(serve):
     assert response.headers["x-thing"] == "a"
     (exchange,) = server.exchanges
     assert exchange.line == "POST /gate/v1/objects HTTP/1.1"
-    assert exchange.headers == [("host", f"127.0.0.1:{server.port}"), ("x-key", "k"), ("content-length", "13")]
+    assert exchange.headers == [
+        ("host", f"127.0.0.1:{server.port}"),
+        *DEFAULTS,
+        ("x-key", "k"),
+        ("content-length", "13"),
+    ]
     assert exchange.body == b'{"class":"A"}'
 
 
@@ -63,7 +71,7 @@ def test_a_host_header_of_the_user_replaces_ours(serve):
 
     transport.send(Request("GET", "/v1/x", (("host", "tenant.example.org"),)), SOON)
 
-    assert server.exchanges[0].headers == [("host", "tenant.example.org")]
+    assert server.exchanges[0].headers == [("host", "tenant.example.org"), *DEFAULTS]
 
 
 @pytest.mark.parametrize("status", [204, 307, 401, 599])
@@ -132,10 +140,19 @@ def test_bodies_of_any_size_arrive_whole(serve, size):
     assert transport.send(Request("POST", "/v1/x", content=content), SOON).content == content
 
 
-@pytest.mark.parametrize("coding", ["gzip", "X-GZIP"])
-def test_a_body_that_a_proxy_has_compressed(serve, coding):
+@pytest.mark.parametrize(
+    ("coding", "compress"),
+    [
+        ("gzip", gzip.compress),
+        ("X-GZIP", gzip.compress),
+        ("deflate", zlib.compress),
+        ("deflate", lambda data: zlib.compress(data, wbits=-15)),
+        ("deflate, identity, gzip", lambda data: gzip.compress(zlib.compress(data))),
+    ],
+)
+def test_a_body_that_a_proxy_has_compressed(serve, coding, compress):
     data = os.urandom(100_000) + bytes(1_000_000)
-    transport, _ = serve(respond(gzip.compress(data), headers=[f"content-encoding: {coding}"]))
+    transport, _ = serve(respond(compress(data), headers=[f"content-encoding: {coding}"]))
 
     assert transport.send(GET, SOON).content == data
 

@@ -88,7 +88,7 @@ def test_nothing_of_the_client_goes_along():
 
     (exchange,) = server.exchanges
     assert "secret-key" not in exchange.head.decode()
-    assert {name for name, _ in exchange.headers} == {"host", "accept"}
+    assert {name for name, _ in exchange.headers} == {"accept", "host", "user-agent"}
     assert weaviate_server.bodies == [ARTICLE]
 
 

@@ -325,7 +325,9 @@ def test_an_address_with_something_that_does_not_belong_there(endpoint):
         (status(200, ""), "is not a JSON object"),
         (status(404, {"error": "not here"}), f"{HREF} responded with status 404"),
         (status(500), "status 500"),
-        (status(302, location="https://elsewhere.test/"), "status 302, redirects are not followed"),
+        (status(302, location="http://elsewhere.test/"), "redirects to http://elsewhere.test/, which must use https"),
+        (status(302, location="https://localhost/"), "is an address of this machine"),
+        (status(302, location="https://["), "invalid login"),
         (status(200, " " * (2**20 + 1)), "larger than 1048576 bytes"),
     ],
 )
@@ -334,6 +336,26 @@ def test_metadata_of_the_provider_that_cannot_be_used(metadata, complaint):
 
     assert complaint in refusal(world)
     assert world.lines == [f"GET {HREF}"]
+
+
+def test_the_metadata_of_the_provider_may_have_moved():
+    moved = {"GET https://idp.test/new": {"token_endpoint": TOKEN_ENDPOINT}}
+    world = World({f"GET {HREF}": status(301, location="/new"), **moved})
+
+    assert world.log_in(APPLICATION, Clock()).header() == "Bearer access-1"
+
+
+def test_metadata_that_redirects_to_itself():
+    assert "too many redirects" in refusal(World({f"GET {HREF}": status(302, location=HREF)}))
+
+
+@pytest.mark.parametrize(("timeouts", "seconds"), [((10, 60), 5), ((1, 1), 5), ((40, 60), 20)])
+def test_a_longer_connect_timeout_gives_the_provider_more_time(timeouts, seconds):
+    world = World()
+
+    world.client(APPLICATION, timeout_config=timeouts)
+
+    assert {each.extensions["timeout"]["read"] for each in world.requests if each.url.host == "idp.test"} == {seconds}
 
 
 class TestOnHttps:
@@ -476,6 +498,14 @@ def test_a_wrong_client_secret_is_refused_with_the_provider_s_reason(named, trie
     assert ways == tried
 
 
+@pytest.mark.parametrize("refused", [status(401), status(400, {"error": "unauthorized_client"}), status(403, "<html>")])
+def test_basic_is_tried_however_the_provider_refuses_the_form(refused):
+    world = World({f"POST {TOKEN_ENDPOINT}": [refused, {"access_token": "by-basic"}]})
+
+    assert world.log_in(APPLICATION, Clock()).header() == "Bearer by-basic"
+    assert world.requests[-1].headers["authorization"] == SECRET_BY_BASIC
+
+
 def test_by_basic_the_secret_is_not_in_the_form():
     world, _ = provider_that_takes("Basic", named=[BASIC])
 
@@ -583,7 +613,7 @@ def test_a_form_is_sent_with_nothing_else():
     sent = world.requests[-1]
     assert sent.headers["accept"] == "application/json"
     assert sent.headers["content-type"] == "application/x-www-form-urlencoded"
-    assert set(sent.headers) == {"host", "accept", "content-type", "content-length"}
+    assert set(sent.headers) == {"host", "accept", "accept-encoding", "user-agent", "content-type", "content-length"}
 
 
 class TestWithoutAnyScope:

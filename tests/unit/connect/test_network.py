@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 
+import weaviate
 from tests.support.loopback import CERTIFICATES, Loopback, respond, server_context
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -307,6 +308,13 @@ def test_proxies_are_shown_by_scheme(proxies, trust_env, shown, environment):
         ("https://s.test", {"http": PROXY}, None),
         ("https://s.test", {"all": PROXY, "http": OTHER}, PROXY),
         ("http://s.test", {"http": None, "all": PROXY}, None),
+        ("https://s.test", {"http://": OTHER, "https://": PROXY}, PROXY),
+        ("https://s.test", {"all://": PROXY}, PROXY),
+        ("https://s.test", {"https": OTHER, "https://s.test": PROXY}, PROXY),
+        ("https://s.test:8", {"https://s.test": OTHER, "all://s.test:8": PROXY}, PROXY),
+        ("https://a.s.test", {"all://*.s.test": PROXY}, PROXY),
+        ("https://s.test", {"all://*.s.test": OTHER, "https://t.test": OTHER}, None),
+        ("https://s.test", {"all": OTHER, "all://*s.test": None}, None),
         ("http://s.test", {}, None),
         ("http://s.test", "", None),
     ],
@@ -488,3 +496,43 @@ def test_a_response_that_takes_a_while_arrives_over_tls(get):
 
     with Loopback(late, tls=server_context()) as server:
         assert get(server, verify=AUTHORITY) == [1]
+
+
+@pytest.mark.parametrize("other", [CLIENT_CERTIFICATE, "missing.pem"])
+@pytest.mark.parametrize("right", CA_VARIABLES[:2])
+def test_the_variables_of_httpx_and_of_requests_both_count(serve, environment, right, other, get):
+    for name in CA_VARIABLES:
+        environment.setenv(name, AUTHORITY if name == right else other)
+
+    assert get(serve()) == [1]
+
+
+def test_a_client_certificate_beside_a_context(serve, get):
+    assert get(serve(ask_client=True), ssl.create_default_context(cafile=AUTHORITY), CLIENT) == [1]
+
+
+def test_a_context_keeps_its_certificate_if_cert_can_t_be_loaded(serve, get):
+    context = ssl.create_default_context(cafile=AUTHORITY)
+    context.load_cert_chain(CLIENT)
+
+    with pytest.warns(UserWarning, match="cert has no effect: can't load"):
+        assert get(serve(ask_client=True), context, (CLIENT_CERTIFICATE, ENCRYPTED_KEY)) == [1]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "warning"),
+    [
+        ({"cert": CLIENT}, "cert has no effect: http://s.test does not use TLS"),
+        ({"proxies": {"http_proxy": PROXY}}, "The key 'http_proxy' of proxies has no effect"),
+        ({"proxies": {"http": PROXY, "no_proxy": "a.test, s.test"}}, "The key 'no_proxy' of proxies has no effect"),
+    ],
+)
+def test_an_argument_without_effect_gets_a_warning(arguments, warning):
+    with pytest.warns(UserWarning, match=warning):
+        weaviate.AsyncClient("http://s.test", **arguments)
+
+
+def test_proxy_keys_for_other_servers_get_no_warning(recwarn):
+    weaviate.AsyncClient("http://s.test", proxies={"http": PROXY, "ftp": OTHER, "no": "localhost"})
+
+    assert recwarn.list == []

@@ -110,6 +110,20 @@ def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
     assert paths(server) == ["ready", "meta"]
 
 
+@pytest.mark.stress
+def test_a_count_on_a_new_connection_is_not_taken_for_one_that_waits_for_a_node():
+    body = b'{"version": "1.37.0", "data": {"Aggregate": {"Article": [{"meta": {"count": 3}}]}}}'
+
+    with (
+        Loopback(respond(body, headers=["date: today"], close=True)) as server,
+        Relay(server.url, round_trip=0.7, tls=True) as relay,
+        weaviate.Client(relay.url, KEY, verify=AUTHORITY) as client,
+    ):
+        client.query.aggregate("Article").with_meta_count().do()
+
+    assert [b"limit" in exchange.body for exchange in server.exchanges if exchange.body] == [False]
+
+
 def send(kind, url, content, timeouts):
     with closing(kind(ServerUrl.parse(url), Network(verify=AUTHORITY))) as transport:
         return transport.send(Request("POST", "/v1/x", content=content), timeouts.deadline(time.monotonic))

@@ -8,13 +8,15 @@ from contextlib import suppress
 
 import httpx
 import pytest
-from opentelemetry import trace
+from opentelemetry import baggage, context, trace
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
 import weaviate
+from tests.support.loopback import Loopback
 from tests.support.stand_ins import client_of
+from tests.unit.connect.login_world import World, status
 
 EXPORTER = InMemorySpanExporter()
 ADDRESS = {"db.system.name": "weaviate", "server.address": "local"}
@@ -160,3 +162,69 @@ weaviate.Client(":memory:").schema.get()
 assert not any(name.startswith("opentelemetry") for name in sys.modules)
 """
     subprocess.run([sys.executable, "-c", program], check=True)
+
+
+def read_schema(url, **options):
+    with weaviate.Client(url, weaviate.AuthApiKey("key"), **options) as client:
+        client.schema.get()
+    return trace.get_current_span()
+
+
+def read_schema_with_asyncio(url, **options):
+    async def read():
+        async with weaviate.AsyncClient(url, weaviate.AuthApiKey("key"), **options) as client:
+            await client.schema.get()
+        return trace.get_current_span()
+
+    return asyncio.run(read())
+
+
+@pytest.mark.parametrize("read", [read_schema, read_schema_with_asyncio])
+def test_the_server_gets_the_id_of_the_span_and_no_baggage(spans, read):
+    token = context.attach(baggage.set_baggage("user", "jane"))
+    with Loopback() as server:
+        current_afterward = read(server.url)
+    context.detach(token)
+
+    (span,) = EXPORTER.get_finished_spans()
+    headers = dict(server.exchanges[-1].headers)
+    assert headers["traceparent"].startswith(f"00-{span.context.trace_id:032x}-{span.context.span_id:016x}-")
+    assert "baggage" not in headers
+    assert current_afterward is trace.INVALID_SPAN
+
+
+@pytest.mark.parametrize(
+    ("options", "sent"),
+    [
+        ({"additional_config": weaviate.Config(tracing=False)}, None),
+        ({"additional_headers": {"traceparent": "mine"}}, "mine"),
+    ],
+)
+def test_the_program_decides_about_traceparent(spans, options, sent):
+    with Loopback() as server:
+        read_schema(server.url, **options)
+
+    assert dict(server.exchanges[-1].headers).get("traceparent") == sent
+
+
+def test_the_identity_provider_gets_no_traceparent(spans):
+    world = World({"GET http://weaviate.test/v1/schema": [status(401), {}]})
+
+    world.client(weaviate.AuthClientCredentials("secret", "all")).schema.get()
+
+    sent = [(each.url.host, "traceparent" in each.headers) for each in world.requests[-3:]]
+    assert sent == [("weaviate.test", True), ("idp.test", False), ("weaviate.test", True)]
+
+
+@pytest.mark.large_package
+@pytest.mark.parametrize("read", [read_schema, read_schema_with_asyncio])
+def test_the_span_of_an_instrumented_transport_is_a_child_of_ours(spans, read):
+    from opentelemetry.instrumentation.httpx import AsyncOpenTelemetryTransport, SyncOpenTelemetryTransport
+
+    instrumented = SyncOpenTelemetryTransport if read is read_schema else AsyncOpenTelemetryTransport
+
+    read("http://weaviate.test", transport=instrumented(httpx.MockTransport(lambda _: httpx.Response(200, json={}))))
+
+    *_, request, operation = EXPORTER.get_finished_spans()
+    assert (request.name, operation.name) == ("GET", "schema.dump")
+    assert request.parent.span_id == operation.context.span_id

@@ -7,11 +7,13 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.support.stand_ins import URL, Clock, client_of
+from tests.support.loopback import Loopback, drip, respond
+from tests.support.stand_ins import URL, Clock, ScriptedTransport, answer, client_of
 from weaviate.connect import Deadline, Request
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.user_transport import AsyncUserTransport, UserTransport
-from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.version import __version__
 
 REQUEST = Request(
     "POST",
@@ -163,3 +165,73 @@ def test_a_client_on_it_works():
 
     assert client.schema.get() == {"classes": []}
     assert server.lines == ["GET /v1/schema"]
+
+
+@pytest.fixture(params=["blocking", "asyncio"])
+def connect(request, library):
+    """Start a client with the library's HTTP transport."""
+
+    async def connect_async(url, options):
+        async with weaviate.AsyncClient(url, transport=library.AsyncHTTPTransport(verify=False), **options):
+            pass
+
+    def connect(url, **options):
+        options |= {"auth_client_secret": weaviate.AuthApiKey("key"), "startup_period": None}
+        if request.param == "blocking":
+            weaviate.Client(url, transport=library.HTTPTransport(verify=False), **options).close()
+        else:
+            asyncio.run(connect_async(url, options))
+
+    return connect
+
+
+def test_requests_name_this_client_unless_the_program_names_itself(connect):
+    with Loopback() as server:
+        connect(server.url)
+        connect(server.url, additional_headers={"User-Agent": "shop/1"})
+
+    names = [value for each in server.exchanges for name, value in each.headers if name == "user-agent"]
+    assert names == [f"weaviate-typed/{__version__}", "shop/1"]
+
+
+def test_a_class_of_the_user_that_forwards_requests_gets_the_user_agent():
+    class Forwarding(ScriptedTransport):
+        only_forwards = True
+
+    transport = Forwarding([answer(200, {})])
+
+    weaviate.Client(URL, weaviate.AuthApiKey("key"), transport=transport)
+
+    assert {dict(each.headers)["user-agent"] for each in transport.requests} == {f"weaviate-typed/{__version__}"}
+
+
+def test_the_total_timeout_ends_a_dripping_response(connect):
+    def drip_body(exchange):
+        exchange.socket.sendall(b"HTTP/1.1 200 X\r\ncontent-length: 1000\r\n\r\n")
+        return drip(bytes(1000))(exchange)
+
+    with Loopback(drip_body) as server, pytest.raises(WeaviateTimeoutError, match="total timeout of 0.2 s"):
+        connect(server.url, additional_config=weaviate.Config(total_timeout=0.2))
+
+
+def test_the_size_of_a_response_is_limited(connect):
+    too_large = pytest.raises(ResponseCannotBeDecodedException, match=r"max_response_bytes \(1000\)")
+
+    with Loopback(respond(b"{}".ljust(1001))) as server, too_large:
+        connect(server.url, additional_config=weaviate.Config(max_response_bytes=1000))
+
+
+def test_arguments_that_the_transport_replaces_get_a_warning(connect):
+    config = weaviate.Config(connection_config=weaviate.ConnectionConfig(session_pool_maxsize=5))
+    names = "proxies, trust_env, verify, cert, session_pool_maxsize"
+
+    with Loopback() as server, pytest.warns(UserWarning, match=f"that transport= sends: {names}. Configure"):
+        connect(server.url, proxies=server.url, trust_env=True, verify=False, cert="a.pem", additional_config=config)
+
+
+def test_a_mock_takes_the_network_arguments_of_production_without_a_warning(library, recwarn):
+    mock = library.MockTransport(lambda _: library.Response(200, json={}))
+
+    weaviate.Client(URL, weaviate.AuthApiKey("key"), verify="ca.pem", transport=mock)
+
+    assert recwarn.list == []

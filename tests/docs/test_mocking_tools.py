@@ -1,0 +1,75 @@
+"""The transports that the guide to testing advises for vcrpy, respx and pytest-httpx, with the real tools."""
+
+import asyncio
+
+import httpx
+import httpx2
+import pytest
+import respx
+import vcr
+
+import weaviate
+from tests.support.loopback import Loopback, respond
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.large_package
+
+KEY = weaviate.AuthApiKey("key")
+REAL, MOCKED = {"hostname": "real"}, {"hostname": "mocked"}
+
+
+def advised(tool, column):
+    lines = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8").splitlines()
+    (row,) = [line for line in lines if line.startswith(f"| {tool} |")]
+    return eval(row.split("|")[column].strip(" `"), {"httpx": httpx, "httpx2": httpx2})
+
+
+def get_meta_blocking(url, tool=None):
+    with weaviate.Client(url, KEY, transport=tool and advised(tool, 2)) as client:
+        return client.get_meta()
+
+
+def get_meta_asyncio(url, tool=None):
+    async def ask():
+        async with weaviate.AsyncClient(url, KEY, transport=tool and advised(tool, 3)) as client:
+            return await client.get_meta()
+
+    return asyncio.run(ask())
+
+
+@pytest.fixture(params=[get_meta_blocking, get_meta_asyncio])
+def get_meta(request):
+    return request.param
+
+
+@pytest.fixture
+def server():
+    with Loopback(respond(b'{"hostname": "real"}')) as server:
+        yield server
+
+
+def test_vcrpy(get_meta, server, tmp_path):
+    cassette = tmp_path / "meta.yaml"
+    with vcr.use_cassette(cassette, filter_headers=["authorization"]):
+        get_meta(server.url, "vcrpy")
+    server.behaviours = [respond(b'{"hostname": "changed"}')]
+
+    with vcr.use_cassette(cassette, record_mode="none"):
+        assert get_meta(server.url, "vcrpy") == REAL
+        assert get_meta(server.url) == {"hostname": "changed"}
+    assert "Bearer" not in cassette.read_text("utf-8")
+
+
+def test_respx(get_meta, server):
+    with respx.mock() as routes:
+        routes.route().respond(json=MOCKED)
+
+        assert get_meta(server.url, "respx") == MOCKED
+        assert get_meta(server.url) == REAL
+
+
+def test_pytest_httpx(get_meta, server, httpx_mock):
+    httpx_mock.add_response(json=MOCKED, is_reusable=True)
+
+    assert get_meta(server.url, "pytest-httpx") == MOCKED
+    assert get_meta(server.url) == REAL
