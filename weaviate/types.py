@@ -6,16 +6,24 @@ import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Literal, Protocol, TypeAlias, TypeGuard, TypeVar, cast
 
 if TYPE_CHECKING:
     import os
     import ssl
 
+    import typing_extensions
+
     _File: TypeAlias = str | os.PathLike[str]
     Verify: TypeAlias = bool | _File | ssl.SSLContext
     Certificate: TypeAlias = _File | tuple[_File, _File] | tuple[_File, _File, str]
     Proxies: TypeAlias = Mapping[str, str] | str
+
+    # Signatures take any `str` beside these values, so editors complete them and no variable is refused.
+    # ty would merge a plain alias with that `str`.
+    Backend = typing_extensions.TypeAliasType("Backend", Literal["azure", "filesystem", "gcs", "s3"])
+    Output = typing_extensions.TypeAliasType("Output", Literal["minimal", "verbose"])
+    ShardStatus = typing_extensions.TypeAliasType("ShardStatus", Literal["READONLY", "READY"])
 
 T_co = TypeVar("T_co", covariant=True)
 
@@ -31,6 +39,22 @@ class TypedClass:
     __slots__ = ()
 
     __collection__: ClassVar[str]
+
+    if TYPE_CHECKING:
+
+        @classmethod
+        def __tenant__(cls) -> None:
+            """Tell type checkers that no tenant is needed. For a `TypedClient`, a multi-tenant class returns `str`."""
+
+        def __object__(self) -> None:
+            """Let a protocol tell an object from its class."""
+
+
+if TYPE_CHECKING:
+    Usable_contra = typing_extensions.TypeVar("Usable_contra", contravariant=True, default=TypedClass)
+    """The typed classes that a resource takes without `tenant=`. See `classes/_typing/tenancy.pyi`."""
+else:
+    Usable_contra = TypeVar("Usable_contra", contravariant=True)
 
 
 class PydanticModel(Protocol):

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
     from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.types import ClassName, JsonObject
+    from weaviate.types import Backend, ClassName, JsonObject
 
 
 class AsyncBackup:
@@ -56,7 +56,7 @@ class AsyncBackup:
     async def create(
         self,
         backup_id: str,
-        backend: str,
+        backend: Backend | str,
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
@@ -84,7 +84,7 @@ class AsyncBackup:
         )
 
     async def get_create_status(
-        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
+        self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
@@ -96,7 +96,7 @@ class AsyncBackup:
     async def restore(
         self,
         backup_id: str,
-        backend: str,
+        backend: Backend | str,
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
@@ -121,7 +121,7 @@ class AsyncBackup:
         )
 
     async def get_restore_status(
-        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
+        self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
@@ -131,7 +131,7 @@ class AsyncBackup:
             await self._connection.run(_status(status, f"restore of backup {name}")),
         )
 
-    async def get_all(self, backend: str) -> list[BackupInfo]:
+    async def get_all(self, backend: Backend | str) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
 
         Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later.
@@ -142,14 +142,16 @@ class AsyncBackup:
         backups = [_info(each.to_dict()) for each in found]
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
-    async def cancel(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
+    async def cancel(self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
         await self._connection.run(typed_result(operation, f"Cancel backup {name}"))
 
-    async def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
+    async def cancel_restore(
+        self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]
+    ) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.36", "backup.cancel_restore", self._connection.server_version)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Literal, Self, Unpack, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, Self, Unpack, cast, overload
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
 from weaviate._core.uuids import random_uuid
@@ -32,7 +32,7 @@ from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import check_targets, class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, row_names
-from weaviate.types import is_mapping
+from weaviate.types import Usable_contra, is_mapping
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
@@ -41,19 +41,21 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
+    from weaviate.batch.crud_batch import _UpdateOptions
     from weaviate.batch.payloads import Kind
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
+    from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
     from weaviate.files.sources import AsyncObjects, ClosedFileOptions, IfExists, UuidSource, VectorSource
-    from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
+    from weaviate.gql.argument_checker import LevelName, Where
+    from weaviate.types import UUID, AnyDict, ClassName, Output, PydanticModel, VectorInput
 
 
-class AsyncBatch(BatchState[TaskEngine]):
+class AsyncBatch(BatchState[TaskEngine], Generic[Usable_contra]):
     """Sends objects and references in batches. Threads and tasks can share a batch, each with its own `with` block.
 
     Every item is either stored or reported with the reason for its failure. Failed items are listed in `failed_objects`
@@ -80,7 +82,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         callback: Callback | None = check_batch_result,
         dynamic: bool | None = None,
         num_workers: int = 1,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         *,
         raise_on_error: bool = False,
         max_bytes: int = MAX_BYTES,
@@ -135,8 +137,17 @@ class AsyncBatch(BatchState[TaskEngine]):
 
     @overload
     async def add_data_object(
-        self,
+        self: AsyncBatch[NeedsNoTenant],
         data_object: Model,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        tenant: str | None,
+    ) -> str: ...
+    @overload
+    async def add_data_object(
+        self,
+        data_object: Usable_contra,
         *,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -144,14 +155,33 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> str: ...
     @overload
     async def add_data_object(
-        self,
+        self: AsyncBatch[NeedsNoTenant],
         data_object: AnyDict | PydanticModel,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
+        *,
+        tenant: str | None,
+    ) -> str: ...
+    @overload
+    async def add_data_object(
+        self,
+        data_object: AnyDict | PydanticModel,
+        class_name: str | type[Usable_contra],
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
         tenant: str | None = None,
     ) -> str: ...
+    @overload
     async def add_data_object(
+        self: AsyncBatch[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel,
+        class_name: ClassName,
+        uuid: UUID | None,
+        vector: VectorInput | None,
+        tenant: str | None,
+    ) -> str: ...
+    async def add_data_object(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | Model,
         class_name: ClassName | None = None,
@@ -222,7 +252,47 @@ class AsyncBatch(BatchState[TaskEngine]):
             given = await self._connection.run(names.look_up_and_fit(given))
         return given, uuid
 
+    @overload
     async def add_reference(
+        self: AsyncBatch[NeedsNoTenant],
+        from_object_uuid: UUID | Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def add_reference(
+        self,
+        from_object_uuid: UUID | Model,
+        from_object_class_name: str | type[Usable_contra],
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def add_reference(
+        self: AsyncBatch[NeedsNoTenant],
+        from_object_uuid: UUID | Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def add_reference(
+        self: AsyncBatch[NeedsNoTenant],
+        from_object_uuid: Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+    ) -> None: ...
+    async def add_reference(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_object_uuid: UUID | Model,
         from_object_class_name: ClassName,
@@ -264,7 +334,52 @@ class AsyncBatch(BatchState[TaskEngine]):
             blocks.added(engine, self._block)
         engine.send_full()
 
+    @overload
     async def import_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        objects: AsyncObjects,
+        class_name: str | type[Typed],
+        *,
+        uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None,
+        tenant: str | None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def import_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        objects: AsyncObjects,
+        class_name: str | type[Untenanted],
+        *,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def import_objects(
+        self: AsyncBatch[MultiTenant],
+        objects: AsyncObjects,
+        class_name: str | type[Typed],
+        *,
+        uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    async def import_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         objects: AsyncObjects,
         class_name: str | type[Typed],
@@ -332,7 +447,68 @@ class AsyncBatch(BatchState[TaskEngine]):
 
     @overload
     async def update_objects(
-        self,
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: AnyDict | A | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[A] | None = None,
+        exact: bool = False,
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        tenant: str | None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: AnyDict | A | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None,
+        exact: Literal[True],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        tenant: str | None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: AsyncObjects,
+        *,
+        uuid: UuidSource | Selectable[A] = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        changes: AnyDict | Untenanted | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        tenant: str | None = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        changes: AnyDict | Untenanted | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = None,
+        exact: Literal[True],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        tenant: str | None = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self: AsyncBatch[MultiTenant],
         class_name: str | type[A],
         changes: AnyDict | A | AsyncObjects,
         *,
@@ -350,7 +526,7 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self,
+        self: AsyncBatch[MultiTenant],
         class_name: str | type[A],
         changes: AnyDict | A | AsyncObjects,
         *,
@@ -366,7 +542,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
-    async def update_objects(
+    async def update_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: str | type[A],
         changes: AnyDict | A | AsyncObjects,
@@ -428,10 +604,58 @@ class AsyncBatch(BatchState[TaskEngine]):
 
     @overload
     async def delete_objects(
-        self,
+        self: AsyncBatch[NeedsNoTenant],
         class_name: str | type[A],
         where: Where | AnyDict | Condition[A],
-        output: str = "minimal",
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        *,
+        tenant: str | None,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        *,
+        tenant: str | None,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A],
+        output: Output | str,
+        dry_run: bool,
+        tenant: str | None,
+        *,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str,
+        dry_run: bool,
+        tenant: str | None,
+        *,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        where: Where | AnyDict | Condition[Untenanted],
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,
@@ -440,21 +664,45 @@ class AsyncBatch(BatchState[TaskEngine]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self,
-        class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal",
+        self: AsyncBatch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,
         all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
+    @overload
     async def delete_objects(
+        self: AsyncBatch[MultiTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self: AsyncBatch[MultiTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    async def delete_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal",
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,

@@ -15,6 +15,7 @@ from weaviate.types import ClassName
 if TYPE_CHECKING:
     from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.types import Output
 
 
 class AsyncCluster:
@@ -24,7 +25,7 @@ class AsyncCluster:
         self._connection = connection
 
     async def get_nodes_status(
-        self, class_name: ClassName | None = None, output: str | None = None
+        self, class_name: ClassName | None = None, output: Output | str | None = None
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 

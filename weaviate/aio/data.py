@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
@@ -32,7 +32,7 @@ from weaviate.data.objects import change_references, check_targets
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
-from weaviate.types import is_list_or_tuple, is_mapping, resource
+from weaviate.types import Usable_contra, is_list_or_tuple, is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
@@ -40,18 +40,20 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, Tag
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
+    from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, V
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.data import call_options
     from weaviate.data.export import AsyncExport
     from weaviate.data.object_reader import Cursor
-    from weaviate.gql.argument_checker import Where
+    from weaviate.gql.argument_checker import LevelName, Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
 
-class AsyncReference:
+class AsyncReference(Generic[Usable_contra]):
     """Adds, replaces and deletes cross-references from a property of one object to other objects.
 
     Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
@@ -63,14 +65,58 @@ class AsyncReference:
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
 
+    @overload
     async def add(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def add(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def add(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def add(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    async def add(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Add a reference."""
@@ -82,14 +128,58 @@ class AsyncReference:
             change_references(operations.objects_class_references_create.build, source, beacon, "Add reference", 200)
         )
 
+    @overload
     async def delete(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def delete(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def delete(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def delete(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    async def delete(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Delete all references from the property to one target object. It is not an error if there are none."""
@@ -101,14 +191,58 @@ class AsyncReference:
             change_references(operations.objects_class_references_delete.build, source, beacon, "Delete reference", 204)
         )
 
+    @overload
     async def update(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def update(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def update(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_names: Sequence[ClassName] | ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def update(
+        self: AsyncReference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    async def update(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
@@ -123,7 +257,7 @@ class AsyncReference:
         )
 
 
-class AsyncDataObject:
+class AsyncDataObject(Generic[Usable_contra]):
     """Creates, reads, updates and deletes single objects.
 
     The argument `data_object` is a dict of properties, an object of a typed class, or a pydantic model. It can also be
@@ -135,29 +269,68 @@ class AsyncDataObject:
         self._connection = connection.with_messages(use_messages)
 
     @resource
-    def reference(self) -> AsyncReference:
+    def reference(self) -> AsyncReference[Usable_contra]:
         """References between objects."""
         return AsyncReference(self._connection)
 
     @overload
-    async def create(self, data_object: Model, **options: Unpack[WriteOptions]) -> str: ...
+    async def create(
+        self: AsyncDataObject[NeedsNoTenant],
+        data_object: Model,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None,
+    ) -> str: ...
     @overload
     async def create(
         self,
+        data_object: Usable_contra,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    async def create(
+        self: AsyncDataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> str: ...
+    @overload
+    async def create(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> str: ...
+    @overload
     async def create(
+        self: AsyncDataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID | None,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> str: ...
+    async def create(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
@@ -175,21 +348,42 @@ class AsyncDataObject:
     async def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
     @overload
     async def update(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def update(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
+    @overload
     async def update(
+        self: AsyncDataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    async def update(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
@@ -210,21 +404,42 @@ class AsyncDataObject:
     async def replace(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
     @overload
     async def replace(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    async def replace(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
+    @overload
     async def replace(
+        self: AsyncDataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    async def replace(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
@@ -243,7 +458,17 @@ class AsyncDataObject:
 
     @overload
     async def get_by_id(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def get_by_id(
+        self: AsyncDataObject[MultiTenant],
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -259,17 +484,27 @@ class AsyncDataObject:
         with_vector: bool = False,
         class_name: str | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
+    @overload
     async def get_by_id(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    async def get_by_id(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
         class_name: str | type[A] | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | A | None:
         """Return the object with this uuid, or None if it does not exist.
@@ -290,7 +525,27 @@ class AsyncDataObject:
 
     @overload
     async def get(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def get(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: None = None,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantListOptions],
+    ) -> list[A]: ...
+    @overload
+    async def get(
+        self: AsyncDataObject[MultiTenant],
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -300,7 +555,7 @@ class AsyncDataObject:
     ) -> A | None: ...
     @overload
     async def get(
-        self,
+        self: AsyncDataObject[MultiTenant],
         uuid: None = None,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -316,21 +571,41 @@ class AsyncDataObject:
         with_vector: bool = False,
         class_name: str | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         limit: int | None = None,
         after: UUID | None = None,
         offset: int | None = None,
         sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
+    @overload
     async def get(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    async def get(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: None = None,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ListOptions],
+    ) -> list[Untenanted]: ...
+    async def get(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         uuid: UUID | None = None,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
         class_name: ClassName | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         limit: int | None = None,
         after: UUID | None = None,
         offset: int | None = None,
@@ -370,7 +645,49 @@ class AsyncDataObject:
 
     @overload
     def iterate(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantFilteredPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantExactPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant], class_name: type[A], **options: Unpack[call_options.TenantPageOptions[A]]
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[A],
+        **options: Unpack[call_options.TenantExactPageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
@@ -378,20 +695,56 @@ class AsyncDataObject:
     ) -> AsyncIterator[Result]: ...
     @overload
     def iterate(
-        self,
+        self: AsyncDataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactPages],
     ) -> AsyncIterator[Result]: ...
     @overload
-    def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...
+    def iterate(
+        self: AsyncDataObject[MultiTenant], class_name: type[A], **options: Unpack[PageOptions]
+    ) -> AsyncIterator[A]: ...
     @overload
-    def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> AsyncIterator[A]: ...
+    def iterate(
+        self: AsyncDataObject[MultiTenant], class_name: type[A], **options: Unpack[ExactPageOptions]
+    ) -> AsyncIterator[A]: ...
     @overload
     def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> AsyncIterator[JsonObject]: ...
     @overload
-    def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> AsyncIterator[JsonObject]: ...
+    def iterate(
+        self,
+        class_name: str,
+        *,
+        where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncIterator[JsonObject]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        **options: Unpack[ExactPageOptions[Untenanted]],
+    ) -> AsyncIterator[Untenanted]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncIterator[Untenanted]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -403,7 +756,7 @@ class AsyncDataObject:
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[Any]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -440,7 +793,51 @@ class AsyncDataObject:
 
     @overload
     def export(
-        self,
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantFilteredBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantExactBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[A],
+        **options: Unpack[call_options.TenantExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[A],
+        **options: Unpack[call_options.TenantExactExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
@@ -448,20 +845,60 @@ class AsyncDataObject:
     ) -> AsyncExport[Result]: ...
     @overload
     def export(
-        self,
+        self: AsyncDataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactBatches],
     ) -> AsyncExport[Result]: ...
     @overload
-    def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> AsyncExport[A]: ...
+    def export(
+        self: AsyncDataObject[MultiTenant], class_name: type[A], **options: Unpack[ExportOptions]
+    ) -> AsyncExport[A]: ...
     @overload
-    def export(self, class_name: type[A], **options: Unpack[ExactExportOptions]) -> AsyncExport[A]: ...
+    def export(
+        self: AsyncDataObject[MultiTenant], class_name: type[A], **options: Unpack[ExactExportOptions]
+    ) -> AsyncExport[A]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> AsyncExport[JsonObject]: ...
     @overload
-    def export(self, class_name: str, **options: Unpack[ExportOptions]) -> AsyncExport[JsonObject]: ...
+    def export(
+        self,
+        class_name: str,
+        *,
+        where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncExport[JsonObject]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        **options: Unpack[ExactExportOptions[Untenanted]],
+    ) -> AsyncExport[Untenanted]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncExport[Untenanted]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -475,7 +912,7 @@ class AsyncDataObject:
         batch_size: int = 1000,
         resume: str | None = None,
         progress: bool | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[Any]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -515,11 +952,36 @@ class AsyncDataObject:
         )
         return AsyncExport(self._connection, reader, parallel, resume, progress)
 
+    @overload
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
     async def delete(
         self,
         uuid: UUID | Model,
+        class_name: str | type[Usable_contra] | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    async def delete(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
+        self,
+        uuid: UUID | Model,
         class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
@@ -532,11 +994,36 @@ class AsyncDataObject:
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         await self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
 
+    @overload
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> bool: ...
+    @overload
     async def exists(
         self,
         uuid: UUID | Model,
+        class_name: str | type[Usable_contra] | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> bool: ...
+    async def exists(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
+        self,
+        uuid: UUID | Model,
         class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""

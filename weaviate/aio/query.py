@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, cast, overload
 
 from weaviate._core.arguments import check_type
 from weaviate.aio.builder import AsyncGraphQL
@@ -13,14 +13,27 @@ from weaviate.gql.aggregate import AggregateQuery, SelfAggregate
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
+from weaviate.gql.query import State_contra, Text_co
 from weaviate.gql.selection import Properties, property_nodes
 from weaviate.types import JsonObject, is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from typing import Never
 
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
-    from weaviate.classes._typing.selections import AsyncSelectedGet, HasDefault, Items, Owner, Result, Selects, Tag
+    from weaviate.classes._typing.queries import CheckedClassWithTenants, TenantMissing
+    from weaviate.classes._typing.selections import (
+        AsyncSelectedGet,
+        HasDefault,
+        HasDefaultWithoutTenants,
+        Items,
+        Owner,
+        Result,
+        Selects,
+        SelectsWithoutTenants,
+        Tag,
+    )
     from weaviate.classes.queries import HasRows, Selection
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
@@ -52,7 +65,7 @@ class AsyncMultiGetBuilder(MultiGetQuery[JsonObject], AsyncGraphQL[JsonObject]):
     _kind = AsyncGetBuilder
 
 
-class AsyncQuery:
+class AsyncQuery(Generic[Text_co, State_contra]):
     """Creates query builders and sends GraphQL texts."""
 
     def __init__(self, connection: AsyncConnection, *, settings: QuerySettings | None = None) -> None:
@@ -60,13 +73,31 @@ class AsyncQuery:
         self._settings = settings or default_settings()
 
     @overload
+    def get(  # type: ignore[overload-overlap]
+        self: AsyncQuery[Never, TenantMissing],
+        class_name: HasDefaultWithoutTenants[A, V, object, Result],
+        properties: None = None,
+    ) -> AsyncSelectedGet[A, V, Result, Never]: ...
+    @overload
     def get(  # type: ignore[overload-overlap]  # pyright: ignore[reportOverlappingOverload]
         self, class_name: HasDefault[A, V, object, Result], properties: None = None
-    ) -> AsyncSelectedGet[A, V, Result]: ...
+    ) -> AsyncSelectedGet[A, V, Result, Text_co, State_contra]: ...
+    @overload
+    def get(
+        self: AsyncQuery[Never, TenantMissing],
+        class_name: SelectsWithoutTenants[A, V, object, Owner, Tag, Result],
+        properties: Items[Owner, Tag],
+    ) -> AsyncSelectedGet[A, V, Result, Never]: ...
     @overload
     def get(
         self, class_name: Selects[A, V, object, Owner, Tag, Result], properties: Items[Owner, Tag]
-    ) -> AsyncSelectedGet[A, V, Result]: ...
+    ) -> AsyncSelectedGet[A, V, Result, Text_co, State_contra]: ...
+    @overload
+    def get(
+        self: AsyncQuery[Never, TenantMissing],
+        class_name: CheckedClassWithTenants[A, V, object],
+        properties: Selection[A] | None = None,
+    ) -> AsyncTypedGet[A, V, A, AnyName, TenantMissing]: ...
     @overload
     def get(
         self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None
@@ -120,6 +151,10 @@ class AsyncQuery:
             return AsyncTypedMultiGet[Any](queries, self._connection, settings=self._settings)
         return AsyncMultiGetBuilder(get_builder, self._connection, settings=self._settings)
 
+    @overload
+    def aggregate(
+        self: AsyncQuery[Never, TenantMissing], class_name: CheckedClassWithTenants[A, V, object]
+    ) -> AsyncTypedAggregate[A, V, TenantMissing]: ...
     @overload
     def aggregate(self, class_name: WithVectorNames[A, V]) -> AsyncTypedAggregate[A, V]: ...
     @overload

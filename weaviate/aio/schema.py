@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from weaviate.migration import MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
     from weaviate.schema.types import ClassSettings, PropertySettings
-    from weaviate.types import AnyDict, ClassName, JsonObject
+    from weaviate.types import AnyDict, ClassName, JsonObject, ShardStatus
 
 
 class AsyncProperty:
@@ -225,7 +225,7 @@ class AsyncSchema:
         )
 
     async def update_class_shard(
-        self, class_name: ClassName, status: str, shard_name: str | None = None
+        self, class_name: ClassName, status: ShardStatus | str, shard_name: str | None = None
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
 

@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
-    from weaviate.types import ClassName, JsonObject
+    from weaviate.types import Backend, ClassName, JsonObject
 
 
 STORAGE_NAMES = ("filesystem", "s3", "gcs", "azure")
@@ -75,7 +75,7 @@ class Backup:
     def create(
         self,
         backup_id: str,
-        backend: str,
+        backend: Backend | str,
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
@@ -102,7 +102,7 @@ class Backup:
         )
 
     def get_create_status(
-        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
+        self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
@@ -112,7 +112,7 @@ class Backup:
     def restore(
         self,
         backup_id: str,
-        backend: str,
+        backend: Backend | str,
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
@@ -137,7 +137,7 @@ class Backup:
         )
 
     def get_restore_status(
-        self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]
+        self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]
     ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
@@ -146,7 +146,7 @@ class Backup:
             "responses.BackupRestoreStatusResponse", self._connection.run(_status(status, f"restore of backup {name}"))
         )
 
-    def get_all(self, backend: str) -> list[BackupInfo]:
+    def get_all(self, backend: Backend | str) -> list[BackupInfo]:
         """Return all backups in a storage backend, oldest first, including running and failed backups.
 
         Needs server 1.31.5 or later, or a 1.30 server with patch 1.30.12 or later.
@@ -157,14 +157,14 @@ class Backup:
         backups = [_info(each.to_dict()) for each in found]
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
-    def cancel(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
+    def cancel(self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
         self._connection.run(typed_result(operation, f"Cancel backup {name}"))
 
-    def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[ClosedBackupLocation]) -> None:
+    def cancel_restore(self, backup_id: str, backend: Backend | str, **location: Unpack[ClosedBackupLocation]) -> None:
         """Stop a restore that is running (server 1.36 and later)."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.36", "backup.cancel_restore", self._connection.server_version)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Literal, Self, TypeAlias, Unpack, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, Unpack, cast, overload
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
 from weaviate._core.uuids import random_uuid
@@ -28,7 +28,7 @@ from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import check_targets, class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, row_names
-from weaviate.types import is_mapping
+from weaviate.types import Usable_contra, is_mapping
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
@@ -40,20 +40,29 @@ if TYPE_CHECKING:
     from weaviate.batch.payloads import Kind
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
+    from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
-    from weaviate.files.sources import ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
-    from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
+    from weaviate.files.sources import ClosedFileOptions, FileOptions, IfExists, Objects, UuidSource, VectorSource
+    from weaviate.gql.argument_checker import LevelName, Where
+    from weaviate.types import UUID, AnyDict, ClassName, Output, PydanticModel, VectorInput
+
+    class _UpdateOptions(FileOptions, total=False, closed=True):
+        vector: VectorSource
+        upsert: bool
+        dry_run: bool
+        parallel: int
+        progress: bool | None
+
 
 __all__ = ["MAX_BYTES", "Batch", "BatchResponse", "Shard", "WeaviateErrorRetryConf"]
 
 BatchResponse: TypeAlias = list[dict[str, Any]]
 
 
-class Batch(BatchState[ThreadEngine]):
+class Batch(BatchState[ThreadEngine], Generic[Usable_contra]):
     """Sends objects and references in batches. Threads and tasks can share a batch, each with its own `with` block.
 
     Every item is either stored or reported with the reason for its failure. Failed items are listed in `failed_objects`
@@ -88,7 +97,7 @@ class Batch(BatchState[ThreadEngine]):
         callback: Callback | None = check_batch_result,
         dynamic: bool | None = None,
         num_workers: int = 1,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         *,
         raise_on_error: bool = False,
         max_bytes: int = MAX_BYTES,
@@ -145,10 +154,20 @@ class Batch(BatchState[ThreadEngine]):
             with only_for_block():
                 return self.configure(*args, **kwargs)
 
+    # `classes/_typing/tenancy.pyi` explains the overloads that annotate `self`.
+    @overload
+    def add_data_object(
+        self: Batch[NeedsNoTenant],
+        data_object: Model,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        tenant: str | None,
+    ) -> str: ...
     @overload
     def add_data_object(
         self,
-        data_object: Model,
+        data_object: Usable_contra,
         *,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -156,14 +175,33 @@ class Batch(BatchState[ThreadEngine]):
     ) -> str: ...
     @overload
     def add_data_object(
-        self,
+        self: Batch[NeedsNoTenant],
         data_object: AnyDict | PydanticModel,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
+        *,
+        tenant: str | None,
+    ) -> str: ...
+    @overload
+    def add_data_object(
+        self,
+        data_object: AnyDict | PydanticModel,
+        class_name: str | type[Usable_contra],
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
         tenant: str | None = None,
     ) -> str: ...
+    @overload
     def add_data_object(
+        self: Batch[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel,
+        class_name: ClassName,
+        uuid: UUID | None,
+        vector: VectorInput | None,
+        tenant: str | None,
+    ) -> str: ...
+    def add_data_object(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | Model,
         class_name: ClassName | None = None,
@@ -232,7 +270,47 @@ class Batch(BatchState[ThreadEngine]):
             given = self._connection.run(names.look_up_and_fit(given))
         return given, uuid
 
+    @overload
     def add_reference(
+        self: Batch[NeedsNoTenant],
+        from_object_uuid: UUID | Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def add_reference(
+        self,
+        from_object_uuid: UUID | Model,
+        from_object_class_name: str | type[Usable_contra],
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def add_reference(
+        self: Batch[NeedsNoTenant],
+        from_object_uuid: UUID | Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def add_reference(
+        self: Batch[NeedsNoTenant],
+        from_object_uuid: Model,
+        from_object_class_name: ClassName,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_object_uuid: UUID | Model,
+        to_object_class_name: ClassName | None = None,
+    ) -> None: ...
+    def add_reference(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_object_uuid: UUID | Model,
         from_object_class_name: ClassName,
@@ -274,7 +352,52 @@ class Batch(BatchState[ThreadEngine]):
             blocks.added(engine, self._block)
         engine.send_full()
 
+    @overload
     def import_objects(
+        self: Batch[NeedsNoTenant],
+        objects: Objects,
+        class_name: str | type[Typed],
+        *,
+        uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None,
+        tenant: str | None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def import_objects(
+        self: Batch[NeedsNoTenant],
+        objects: Objects,
+        class_name: str | type[Untenanted],
+        *,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def import_objects(
+        self: Batch[MultiTenant],
+        objects: Objects,
+        class_name: str | type[Typed],
+        *,
+        uuid: UuidSource | Selectable[Typed] = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    def import_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         objects: Objects,
         class_name: str | type[Typed],
@@ -342,7 +465,68 @@ class Batch(BatchState[ThreadEngine]):
 
     @overload
     def update_objects(
-        self,
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: AnyDict | A | Objects,
+        *,
+        where: Where | AnyDict | Condition[A] | None = None,
+        exact: bool = False,
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        tenant: str | None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def update_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: AnyDict | A | Objects,
+        *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None,
+        exact: Literal[True],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        tenant: str | None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def update_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        changes: Objects,
+        *,
+        uuid: UuidSource | Selectable[A] = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def update_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        changes: AnyDict | Untenanted | Objects,
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        tenant: str | None = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def update_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        changes: AnyDict | Untenanted | Objects,
+        *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = None,
+        exact: Literal[True],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] = None,
+        tenant: str | None = None,
+        **options: Unpack[_UpdateOptions],
+    ) -> UpdateResult: ...
+    @overload
+    def update_objects(
+        self: Batch[MultiTenant],
         class_name: str | type[A],
         changes: AnyDict | A | Objects,
         *,
@@ -360,7 +544,7 @@ class Batch(BatchState[ThreadEngine]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self,
+        self: Batch[MultiTenant],
         class_name: str | type[A],
         changes: AnyDict | A | Objects,
         *,
@@ -376,7 +560,7 @@ class Batch(BatchState[ThreadEngine]):
         progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
-    def update_objects(
+    def update_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: str | type[A],
         changes: AnyDict | A | Objects,
@@ -438,10 +622,58 @@ class Batch(BatchState[ThreadEngine]):
 
     @overload
     def delete_objects(
-        self,
+        self: Batch[NeedsNoTenant],
         class_name: str | type[A],
         where: Where | AnyDict | Condition[A],
-        output: str = "minimal",
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        *,
+        tenant: str | None,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def delete_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        *,
+        tenant: str | None,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def delete_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A],
+        output: Output | str,
+        dry_run: bool,
+        tenant: str | None,
+        *,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def delete_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str,
+        dry_run: bool,
+        tenant: str | None,
+        *,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def delete_objects(
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        where: Where | AnyDict | Condition[Untenanted],
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,
@@ -450,21 +682,45 @@ class Batch(BatchState[ThreadEngine]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self,
-        class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal",
+        self: Batch[NeedsNoTenant],
+        class_name: str | type[Untenanted],
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,
         all: bool = False,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
+    @overload
     def delete_objects(
+        self: Batch[MultiTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    def delete_objects(
+        self: Batch[MultiTenant],
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: Output | str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    def delete_objects(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal",
+        output: Output | str = "minimal",
         dry_run: bool = False,
         tenant: str | None = None,
         *,

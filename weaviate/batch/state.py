@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.connection import BaseConnection
+    from weaviate.gql.argument_checker import LevelName
     from weaviate.types import ConsistencyLevel, JsonObject
 
 EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
@@ -192,7 +193,7 @@ class BatchState(Generic[EngineT]):
         return self.settings.consistency_level
 
     @consistency_level.setter
-    def consistency_level(self, value: ConsistencyLevel | str | None) -> None:
+    def consistency_level(self, value: ConsistencyLevel | LevelName | str | None) -> None:
         self._blocks.change(self._block, consistency_level=consistency_value(value))
 
     @property

@@ -36,18 +36,18 @@ if TYPE_CHECKING:
 
     from graphql import SelectionNode
 
-    from weaviate.classes._typing import checks, dicts, queries
+    from weaviate.classes._typing import checks, queries
     from weaviate.classes._typing.generated import clauses
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
     from weaviate.classes.implied_uuids import Place
     from weaviate.classes.metrics import Tally
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.gql.argument_checker import NearObject, Sort, Where
+    from weaviate.gql.argument_checker import FusionName, LevelName, NearObject, ProviderName, Sort, Where
     from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import HybridFusion, HybridOptions, SearchOptions
-    from weaviate.types import UUID, AnyDict, JsonObject, Vector
+    from weaviate.types import UUID, AnyDict, ConsistencyLevel, JsonObject, Vector
 
 T = TypeVar("T")
 SelfQuery = TypeVar("SelfQuery", bound="TypedClassQuery[Any, Any, Any]")
@@ -207,7 +207,7 @@ class TypedGetQuery(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> SelfGet:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
@@ -224,7 +224,7 @@ class TypedGetQuery(
         """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
-    def with_consistency_level(self: SelfGet, consistency_level: dicts.Level | OtherText) -> SelfGet:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+    def with_consistency_level(self: SelfGet, consistency_level: ConsistencyLevel | LevelName | OtherText) -> SelfGet:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
         return super().with_consistency_level(consistency_level)
 
@@ -243,7 +243,7 @@ class TypedGetQuery(
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
         *,
-        provider: dicts.Provider | OtherText | None = None,
+        provider: ProviderName | OtherText | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
     ) -> SelfGet:
@@ -515,7 +515,7 @@ class TypedAggregateQuery(
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
         *,
-        fusion_type: HybridFusion | str | None = None,
+        fusion_type: HybridFusion | FusionName | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
     ) -> SelfAggregate:
         """Aggregate the results of a hybrid search, to get its total and facets.

@@ -372,13 +372,6 @@ class Model(Record, TypedClass):
         additional = Additional[Any]()
 
         @classmethod
-        def __tenant__(cls) -> None:
-            """Tell type checkers whether the class needs a tenant.
-
-            In the stub of a `TypedClient`, a multi-tenant class returns `str`.
-            """
-
-        @classmethod
         def __checks__(cls) -> checks.NoChecks:
             """Tell type checkers which names and dicts the class's query clauses accept.
 

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
+    from weaviate.types import Output
 
 
 class Cluster:
@@ -24,7 +25,7 @@ class Cluster:
         self._connection = connection
 
     def get_nodes_status(
-        self, class_name: ClassName | None = None, output: str | None = None
+        self, class_name: ClassName | None = None, output: Output | str | None = None
     ) -> responses.ListOf[responses.NodeStatus]:
         """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 

@@ -6,119 +6,175 @@ because ty accepts any keyword for an open one. A closed type can't be extended,
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal, Required
+from typing import TYPE_CHECKING, Any, Generic, Literal, Required
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from typing import TypeAlias
 
-    from typing_extensions import TypedDict
+    from typing_extensions import TypedDict, TypeVar
 
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.data.replication import ConsistencyLevel
-    from weaviate.gql.argument_checker import Where
+    from weaviate.gql.argument_checker import LevelName, Where
     from weaviate.types import UUID, AnyDict, VectorInput
+
+    _Anything: TypeAlias = Any  # with a plain `Any`, mypy finds overloads ambiguous
+    _Class = TypeVar("_Class", default=_Anything)
 else:
+    from typing import TypeVar
+
+    _Class = TypeVar("_Class")
 
     class TypedDict:
         """A stand-in that takes `closed`, which `typing.TypedDict` refuses before Python 3.15."""
 
         def __init_subclass__(cls, **_options: bool) -> None:
-            pass
+            super().__init_subclass__()
 
 
-class WriteOptions(TypedDict, total=False, closed=True):
-    """The arguments of `create`, `update` and `replace` for an object of a typed class."""
+class _Tenant(TypedDict, total=False):
+    tenant: str | None
+
+
+class _GivenTenant(TypedDict):
+    tenant: str | None
+
+
+class WriteOptions(_Tenant, total=False, closed=True):
+    """The arguments of `update` and `replace` for an object of a typed class."""
 
     uuid: UUID | None
     vector: VectorInput | None
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
+    consistency_level: ConsistencyLevel | LevelName | str | None
 
 
 class _Read(TypedDict, total=False):
     node_name: str | None
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
+    consistency_level: ConsistencyLevel | LevelName | str | None
 
 
-class ReadOptions(_Read, closed=True):
+class ReadOptions(_Read, _Tenant, closed=True):
     """The arguments of `get_by_id` for a typed class."""
 
 
-class ListOptions(_Read, total=False, closed=True):
-    """The arguments of `get` for a typed class."""
-
+class _List(_Read, total=False):
     limit: int | None
     after: UUID | None
     offset: int | None
     sort: AnyDict | None
 
 
-class _Filter(TypedDict, total=False):
-    where: Where | AnyDict | Condition[Any] | None
+class ListOptions(_List, _Tenant, closed=True):
+    """The arguments of `get` for a typed class."""
+
+
+class _Filter(TypedDict, Generic[_Class], total=False):
+    where: Where | AnyDict | Condition[_Class] | None
     exact: bool
 
 
-class _ExactFilter(TypedDict, total=False):
+class _ExactFilter(TypedDict, Generic[_Class], total=False):
     """The filter arguments with `exact=True`.
 
     With `exact=True`, `==` compares texts as whole values. So this type accepts `==` on any text property, even in a
     module that was generated with `--strict`.
     """
 
-    where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None
+    where: Where | AnyDict | Condition[_Class, UseHasWordsOrFieldTokenization] | None
     exact: Required[Literal[True]]
 
 
-class _Properties(TypedDict, total=False):
-    properties: Sequence[str | Selectable[Any]] | None
+class _Properties(TypedDict, Generic[_Class], total=False):
+    properties: Sequence[str | Selectable[_Class]] | None
 
 
 class _Pages(TypedDict, total=False):
-    consistency_level: ConsistencyLevel | str | None
-    tenant: str | None
+    consistency_level: ConsistencyLevel | LevelName | str | None
     include: Sequence[str] | None
     batch_size: int | Literal["auto"]
     after: UUID | None
 
 
-class FilteredPages(_Pages, _Filter, total=False, closed=True):
+class FilteredPages(_Pages, _Filter[_Class], _Tenant, closed=True):
     """The arguments of `iterate` beside `properties`."""
 
 
-class ExactPages(_Pages, _ExactFilter, total=False, closed=True):
+class ExactPages(_Pages, _ExactFilter[_Class], _Tenant, closed=True):
     """The arguments of `iterate` with `exact=True`, beside `properties`."""
 
 
-class PageOptions(_Pages, _Filter, _Properties, total=False, closed=True):
+class PageOptions(_Pages, _Filter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `iterate`."""
 
 
-class ExactPageOptions(_Pages, _ExactFilter, _Properties, total=False, closed=True):
+class ExactPageOptions(_Pages, _ExactFilter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `iterate` with `exact=True`."""
 
 
 class _Batches(TypedDict, total=False):
     vectors: bool | Sequence[str]
-    tenant: str | None
     parallel: int
     batch_size: int
-    consistency_level: ConsistencyLevel | str | None
+    consistency_level: ConsistencyLevel | LevelName | str | None
     resume: str | None
     progress: bool | None
 
 
-class FilteredBatches(_Batches, _Filter, total=False, closed=True):
+class FilteredBatches(_Batches, _Filter[_Class], _Tenant, closed=True):
     """The arguments of `export` beside `properties`."""
 
 
-class ExactBatches(_Batches, _ExactFilter, total=False, closed=True):
+class ExactBatches(_Batches, _ExactFilter[_Class], _Tenant, closed=True):
     """The arguments of `export` with `exact=True`, beside `properties`."""
 
 
-class ExportOptions(_Batches, _Filter, _Properties, total=False, closed=True):
+class ExportOptions(_Batches, _Filter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `export`."""
 
 
-class ExactExportOptions(_Batches, _ExactFilter, _Properties, total=False, closed=True):
+class ExactExportOptions(_Batches, _ExactFilter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `export` with `exact=True`."""
+
+
+# The same with a required tenant
+
+
+class TenantReadOptions(_Read, _GivenTenant, closed=True):
+    """`ReadOptions` for a multi-tenant class."""
+
+
+class TenantListOptions(_List, _GivenTenant, closed=True):
+    """`ListOptions` for a multi-tenant class."""
+
+
+class TenantFilteredPages(_Pages, _Filter[_Class], _GivenTenant, closed=True):
+    """`FilteredPages` for a multi-tenant class."""
+
+
+class TenantExactPages(_Pages, _ExactFilter[_Class], _GivenTenant, closed=True):
+    """`ExactPages` for a multi-tenant class."""
+
+
+class TenantPageOptions(_Pages, _Filter[_Class], _Properties[_Class], _GivenTenant, closed=True):
+    """`PageOptions` for a multi-tenant class."""
+
+
+class TenantExactPageOptions(_Pages, _ExactFilter[_Class], _Properties[_Class], _GivenTenant, closed=True):
+    """`ExactPageOptions` for a multi-tenant class."""
+
+
+class TenantFilteredBatches(_Batches, _Filter[_Class], _GivenTenant, closed=True):
+    """`FilteredBatches` for a multi-tenant class."""
+
+
+class TenantExactBatches(_Batches, _ExactFilter[_Class], _GivenTenant, closed=True):
+    """`ExactBatches` for a multi-tenant class."""
+
+
+class TenantExportOptions(_Batches, _Filter[_Class], _Properties[_Class], _GivenTenant, closed=True):
+    """`ExportOptions` for a multi-tenant class."""
+
+
+class TenantExactExportOptions(_Batches, _ExactFilter[_Class], _Properties[_Class], _GivenTenant, closed=True):
+    """`ExactExportOptions` for a multi-tenant class."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
@@ -29,7 +29,7 @@ from weaviate.data.call_options import PageOptions as PageOptions  # noqa: PLC04
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
-from weaviate.types import is_mapping, resource
+from weaviate.types import Usable_contra, is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -37,17 +37,19 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, Tag
+    from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
+    from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, V
     from weaviate.connect.connection import Connection
+    from weaviate.data import call_options
     from weaviate.data.export import Export
     from weaviate.data.object_reader import Cursor
-    from weaviate.gql.argument_checker import Where
+    from weaviate.gql.argument_checker import LevelName, Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
 
-class DataObject:
+class DataObject(Generic[Usable_contra]):
     """Creates, reads, updates and deletes single objects.
 
     The argument `data_object` is a dict of properties, an object of a typed class, or a pydantic model. It can also be
@@ -59,29 +61,70 @@ class DataObject:
         self._connection = connection.with_messages(use_messages)
 
     @resource
-    def reference(self) -> Reference:
+    def reference(self) -> Reference[Usable_contra]:
         """References between objects."""
         return Reference(self._connection)
 
+    # `classes/_typing/tenancy.pyi` explains the overloads that annotate `self`. Checkers can't tell that only typed
+    # classes fit the protocols in them, so they doubt the implementations.
     @overload
-    def create(self, data_object: Model, **options: Unpack[WriteOptions]) -> str: ...
+    def create(
+        self: DataObject[NeedsNoTenant],
+        data_object: Model,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None,
+    ) -> str: ...
     @overload
     def create(
         self,
+        data_object: Usable_contra,
+        *,
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> str: ...
+    @overload
+    def create(
+        self: DataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> str: ...
+    @overload
+    def create(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID | None = None,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> str: ...
+    @overload
     def create(
+        self: DataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID | None,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> str: ...
+    def create(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
@@ -104,21 +147,42 @@ class DataObject:
     def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
     @overload
     def update(
-        self,
+        self: DataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def update(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
+    @overload
     def update(
+        self: DataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    def update(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
@@ -146,21 +210,42 @@ class DataObject:
     def replace(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
     @overload
     def replace(
-        self,
+        self: DataObject[NeedsNoTenant],
         data_object: AnyDict | PydanticModel | str | PathLike[str],
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def replace(
+        self,
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: str | type[Usable_contra],
+        uuid: UUID,
+        vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None: ...
+    @overload
     def replace(
+        self: DataObject[NeedsNoTenant],
+        data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName,
+        uuid: UUID,
+        vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    def replace(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         data_object: AnyDict | PydanticModel | str | PathLike[str] | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
@@ -179,7 +264,17 @@ class DataObject:
 
     @overload
     def get_by_id(
-        self,
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    def get_by_id(
+        self: DataObject[MultiTenant],
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -195,17 +290,27 @@ class DataObject:
         with_vector: bool = False,
         class_name: str | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
+    @overload
     def get_by_id(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    def get_by_id(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
         class_name: str | type[A] | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> JsonObject | A | None:
         """Return the object with this uuid, or None if it does not exist.
@@ -232,7 +337,27 @@ class DataObject:
 
     @overload
     def get(
-        self,
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    def get(
+        self: DataObject[NeedsNoTenant],
+        uuid: None = None,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[A],
+        **options: Unpack[call_options.TenantListOptions],
+    ) -> list[A]: ...
+    @overload
+    def get(
+        self: DataObject[MultiTenant],
         uuid: UUID,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -242,7 +367,7 @@ class DataObject:
     ) -> A | None: ...
     @overload
     def get(
-        self,
+        self: DataObject[MultiTenant],
         uuid: None = None,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
@@ -258,21 +383,41 @@ class DataObject:
         with_vector: bool = False,
         class_name: str | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         limit: int | None = None,
         after: UUID | None = None,
         offset: int | None = None,
         sort: AnyDict | None = None,
         tenant: str | None = None,
     ) -> JsonObject | None: ...
+    @overload
     def get(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    def get(
+        self: DataObject[NeedsNoTenant],
+        uuid: None = None,
+        additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False,
+        *,
+        class_name: type[Untenanted],
+        **options: Unpack[ListOptions],
+    ) -> list[Untenanted]: ...
+    def get(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         uuid: UUID | None = None,
         additional_properties: Sequence[str] | None = None,
         with_vector: bool = False,
         class_name: ClassName | None = None,
         node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         limit: int | None = None,
         after: UUID | None = None,
         offset: int | None = None,
@@ -310,10 +455,49 @@ class DataObject:
         read = partial(get_object, identity, name, node_name=node_name, consistency_level=level, tenant=tenant)
         return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
-    # Checkers can't tell that a `SelectsStored` is a class, so they doubt the code of `iterate` and `export`.
     @overload
     def iterate(
-        self,
+        self: DataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantFilteredPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantExactPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant], class_name: type[A], **options: Unpack[call_options.TenantPageOptions[A]]
+    ) -> Iterator[A]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant], class_name: type[A], **options: Unpack[call_options.TenantExactPageOptions[A]]
+    ) -> Iterator[A]: ...
+    @overload
+    def iterate(
+        self: DataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
@@ -321,20 +505,52 @@ class DataObject:
     ) -> Iterator[Result]: ...
     @overload
     def iterate(
-        self,
+        self: DataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactPages],
     ) -> Iterator[Result]: ...
     @overload
-    def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
+    def iterate(self: DataObject[MultiTenant], class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
     @overload
-    def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> Iterator[A]: ...
+    def iterate(
+        self: DataObject[MultiTenant], class_name: type[A], **options: Unpack[ExactPageOptions]
+    ) -> Iterator[A]: ...
     @overload
     def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> Iterator[JsonObject]: ...
     @overload
-    def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> Iterator[JsonObject]: ...
+    def iterate(
+        self,
+        class_name: str,
+        *,
+        where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Iterator[JsonObject]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant], class_name: type[Untenanted], **options: Unpack[ExactPageOptions[Untenanted]]
+    ) -> Iterator[Untenanted]: ...
+    @overload
+    def iterate(
+        self: DataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Iterator[Untenanted]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -346,7 +562,7 @@ class DataObject:
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[Any]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -389,7 +605,49 @@ class DataObject:
 
     @overload
     def export(
-        self,
+        self: DataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[FilteredBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant],
+        class_name: StoredWithoutTenants[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[ExactBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantFilteredBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant],
+        class_name: SelectsStored[A, V, Owner, Tag, Result],
+        *,
+        properties: ItemList[Owner, Tag],
+        **options: Unpack[call_options.TenantExactBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant], class_name: type[A], **options: Unpack[call_options.TenantExportOptions[A]]
+    ) -> Export[A]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant],
+        class_name: type[A],
+        **options: Unpack[call_options.TenantExactExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def export(
+        self: DataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
@@ -397,20 +655,56 @@ class DataObject:
     ) -> Export[Result]: ...
     @overload
     def export(
-        self,
+        self: DataObject[MultiTenant],
         class_name: SelectsStored[A, V, Owner, Tag, Result],
         *,
         properties: ItemList[Owner, Tag],
         **options: Unpack[ExactBatches],
     ) -> Export[Result]: ...
     @overload
-    def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
+    def export(self: DataObject[MultiTenant], class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
     @overload
-    def export(self, class_name: type[A], **options: Unpack[ExactExportOptions]) -> Export[A]: ...
+    def export(
+        self: DataObject[MultiTenant], class_name: type[A], **options: Unpack[ExactExportOptions]
+    ) -> Export[A]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> Export[JsonObject]: ...
     @overload
-    def export(self, class_name: str, **options: Unpack[ExportOptions]) -> Export[JsonObject]: ...
+    def export(
+        self,
+        class_name: str,
+        *,
+        where: Where | AnyDict | Condition[Any] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Export[JsonObject]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant], class_name: type[Untenanted], **options: Unpack[ExactExportOptions[Untenanted]]
+    ) -> Export[Untenanted]: ...
+    @overload
+    def export(
+        self: DataObject[NeedsNoTenant],
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Export[Untenanted]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -424,7 +718,7 @@ class DataObject:
         batch_size: int = 1000,
         resume: str | None = None,
         progress: bool | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[Any]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -472,11 +766,36 @@ class DataObject:
         )
         return Export(self._connection, reader, parallel, resume, progress)
 
+    @overload
+    def delete(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
     def delete(
         self,
         uuid: UUID | Model,
+        class_name: str | type[Usable_contra] | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def delete(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    def delete(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
+        self,
+        uuid: UUID | Model,
         class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
@@ -489,11 +808,36 @@ class DataObject:
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
 
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> bool: ...
+    @overload
     def exists(
         self,
         uuid: UUID | Model,
+        class_name: str | type[Usable_contra] | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> bool: ...
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant],
+        uuid: UUID | Model,
+        class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> bool: ...
+    def exists(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
+        self,
+        uuid: UUID | Model,
         class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""

@@ -47,6 +47,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from graphql.language import ValueNode
+    from typing_extensions import TypeAliasType
+    from weaviate_graphql import arguments
     from weaviate_graphql import types as generated
 
     Ask: TypeAlias = generated.Ask
@@ -58,6 +60,11 @@ if TYPE_CHECKING:
     Sort: TypeAlias = generated.Sort
     Targets: TypeAlias = generated.Targets
     Where: TypeAlias = generated.Where
+
+    # Fixed values, like those in `weaviate.types`
+    FusionName = TypeAliasType("FusionName", generated.FusionType)
+    LevelName = TypeAliasType("LevelName", generated.ConsistencyLevel)
+    ProviderName = TypeAliasType("ProviderName", arguments.Provider)
 
 Check: TypeAlias = "Callable[[Any, str], ValueNode]"
 """A function that checks a value and returns its AST node, or raises `WeaviateQueryError`.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast, overload
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type
@@ -14,9 +14,22 @@ from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from typing import TypeVar
+    from typing import Never
 
-    from weaviate.classes._typing.selections import HasDefault, Items, Owner, Result, SelectedGet, Selects, Tag
+    import typing_extensions
+
+    from weaviate.classes._typing.queries import CheckedClassWithTenants, Ready, TenantMissing
+    from weaviate.classes._typing.selections import (
+        HasDefault,
+        HasDefaultWithoutTenants,
+        Items,
+        Owner,
+        Result,
+        SelectedGet,
+        Selects,
+        SelectsWithoutTenants,
+        Tag,
+    )
     from weaviate.classes.queries import HasRows, Selection, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
@@ -29,23 +42,51 @@ if TYPE_CHECKING:
     Second = TypeVar("Second")
     Third = TypeVar("Third")
 
+    # With these variances, the `query` of every client is a plain `Query`.
+    Text_co = typing_extensions.TypeVar("Text_co", bound=str, covariant=True, default=str)
+    """The strings that clauses take beside a fixed set of values. On a `TypedClient`, it is `Never`."""
+    State_contra = typing_extensions.TypeVar("State_contra", contravariant=True, default=Ready)
+    """The state in which a query for a multi-tenant class starts."""
+else:
+    Text_co = TypeVar("Text_co", covariant=True)
+    State_contra = TypeVar("State_contra", contravariant=True)
+
 
 @upgrade_pickles
-class Query:
+class Query(Generic[Text_co, State_contra]):
     """Creates query builders and sends GraphQL texts."""
 
     def __init__(self, connection: Connection, *, settings: QuerySettings | None = None) -> None:
         self._connection = connection
         self._settings = settings or default_settings()
 
+    # The overloads that annotate `self` are for a `TypedClient`.
+    @overload
+    def get(  # type: ignore[overload-overlap]
+        self: Query[Never, TenantMissing],
+        class_name: HasDefaultWithoutTenants[A, V, object, Result],
+        properties: None = None,
+    ) -> SelectedGet[A, V, Result, Never]: ...
     @overload
     def get(  # type: ignore[overload-overlap]  # pyright: ignore[reportOverlappingOverload]
         self, class_name: HasDefault[A, V, object, Result], properties: None = None
-    ) -> SelectedGet[A, V, Result]: ...
+    ) -> SelectedGet[A, V, Result, Text_co, State_contra]: ...
+    @overload
+    def get(
+        self: Query[Never, TenantMissing],
+        class_name: SelectsWithoutTenants[A, V, object, Owner, Tag, Result],
+        properties: Items[Owner, Tag],
+    ) -> SelectedGet[A, V, Result, Never]: ...
     @overload
     def get(
         self, class_name: Selects[A, V, object, Owner, Tag, Result], properties: Items[Owner, Tag]
-    ) -> SelectedGet[A, V, Result]: ...
+    ) -> SelectedGet[A, V, Result, Text_co, State_contra]: ...
+    @overload
+    def get(
+        self: Query[Never, TenantMissing],
+        class_name: CheckedClassWithTenants[A, V, object],
+        properties: Selection[A] | None = None,
+    ) -> TypedGet[A, V, A, AnyName, TenantMissing]: ...
     @overload
     def get(self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None) -> TypedGet[A, V, A]: ...
     @overload
@@ -100,6 +141,10 @@ class Query:
             return TypedMultiGet[Any](queries, self._connection, settings=self._settings)
         return MultiGetBuilder(get_builder, self._connection, settings=self._settings)
 
+    @overload
+    def aggregate(
+        self: Query[Never, TenantMissing], class_name: CheckedClassWithTenants[A, V, object]
+    ) -> TypedAggregate[A, V, TenantMissing]: ...
     @overload
     def aggregate(self, class_name: WithVectorNames[A, V]) -> TypedAggregate[A, V]: ...
     @overload

@@ -46,7 +46,7 @@ if TYPE_CHECKING:
     from weaviate.migration import MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
     from weaviate.schema.types import ClassSettings
-    from weaviate.types import AnyDict, ClassName, JsonObject
+    from weaviate.types import AnyDict, ClassName, JsonObject, ShardStatus
 
 __all__ = ["CLASS_KEYS", "PROPERTY_KEYS", "Property", "Schema", "Tenant", "TenantActivityStatus"]
 
@@ -272,7 +272,7 @@ class Schema:
         )
 
     def update_class_shard(
-        self, class_name: ClassName, status: str, shard_name: str | None = None
+        self, class_name: ClassName, status: ShardStatus | str, shard_name: str | None = None
     ) -> JsonObject | list[JsonObject]:
         """Set the status of one shard, or of all shards of a class, to "READY" or "READONLY".
 

@@ -24,7 +24,7 @@ _BEFORE_CLASS = "additional_properties: _Any_ = ..., with_vector: _Any_ = ..."
 
 def _guards(variable: str) -> str:
     """Return the keywords of a row for a computed argument. `for_pyright.pyi` explains them."""
-    return ", ".join(f"{'_' * length}: _{variable}_ = _COMPUTED_" for length in (1, 2, 3))
+    return ", ".join(f"_{number}: _{variable}_ = _COMPUTED_" for number in (1, 2, 3))
 
 
 _UNLISTED = "class_name: _Unlisted_"

@@ -273,7 +273,7 @@ CLAUSES = {
         "with_consistency_level": Clause(
             [
                 Form("", {"consistency_level": "dicts.Level | Typed | Rough"}, returns="Self"),
-                Form("", {"consistency_level": "Computed"}, computed="Computed", returns="Self"),
+                Form("", {"consistency_level": "Computed | Variable[_String]"}, computed="Computed", returns="Self"),
             ],
             "OtherText",
         ),

@@ -79,17 +79,28 @@ def _typed_clauses(clauses: dict[str, Clause], methods: dict[str, Signature], ch
 def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Iterator[Signature]:
     """Yield the overloads that select more, then those for a query without checks, then those that check."""
     if checker is Checker.OTHERS:
-        method = _or_any(method, "str")
+        # Beside `OtherText`, ty would not complete the fixed values.
+        method = _or_any(method, "str").replaced("OtherText | str", "str")
         yield from _overloads(method, clause.selecting, clause.typed, checker)
         yield method.typed("_Self").on("_Self")  # jedi matches no protocol, and reads `Self` as the defining class
         return
-    yield from _overloads(method, clause.selecting, clause.typed, checker)
+    unchecked = _overloads(method, clause.selecting, clause.typed, checker)
     if all(form.self_type for form in clause.forms):
-        unchecked = method.typed("_Unchecked").on("_Unchecked")
-        yield unchecked
-        if checker is Checker.PYRIGHT and (computed := _or_any(unchecked, "Computed")) != unchecked:
-            yield computed.for_computed(checker)
+        unchecked.append(method.typed("_Unchecked").on("_Unchecked"))
+    for signature in unchecked:
+        yield from _with_variables(signature, checker)
     yield from _overloads(method, clause.forms, clause.typed, checker)
+
+
+def _with_variables(method: Signature, checker: Checker) -> Iterator[Signature]:
+    """Yield the overloads with which a method also takes a `str` variable in place of a fixed value."""
+    if checker is Checker.MYPY:
+        names = [each.name for each in method.parameters if "| OtherText" in each.type]
+        yield method.typed(**{name: f"{method.type_of(name)} | Variable[_String]" for name in names})
+        return
+    yield method
+    if (computed := _or_any(method, "Computed")) != method:
+        yield computed.for_computed(checker)
 
 
 def _or_any(method: Signature, type_: str) -> Signature:

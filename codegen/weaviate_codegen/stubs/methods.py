@@ -52,6 +52,8 @@ class Methods:
     def signatures(self, definitions: Sequence[Signature]) -> list[Signature]:
         """Return the overloads of a method, or none if it stays as it is."""
         key = f"{self._resource}.{definitions[0].name}"
+        if key in NEEDS_TENANT:  # their overloads are for tenants or typed classes
+            definitions = definitions[-1:]
         writers: dict[str, Callable[[Signature], Iterator[Signature]]] = {
             "Query.get": self._query,
             "Query.aggregate": self._query,
@@ -256,7 +258,5 @@ def _strict(method: Signature) -> Signature:
 
 
 def _with_enums(method: Signature) -> Signature:
-    enums = {
-        name: re.sub(r"(ConsistencyLevel \| )?\bstr\b", type_, method.type_of(name)) for name, type_ in _ENUMS.items()
-    }
+    enums = {name: re.sub(r"^(\w+ \| )*str\b", type_, method.type_of(name)) for name, type_ in _ENUMS.items()}
     return method.typed(**enums)

@@ -55,8 +55,9 @@ _IMPORTS = {
     "weaviate.client": "Client RestT_co",
     "weaviate.gql.searches": "HybridFusion",
     "weaviate.gql.selection": "Properties",
-    "weaviate.types": "UUID ClassName JsonObject PydanticModel SequenceNotStr",
+    "weaviate.types": "UUID ClassName JsonObject PydanticModel SequenceNotStr TypedClass",
     f"{_TYPING}.checks": "Method",
+    f"{_TYPING}.tenancy": "NeedsNoTenant",
     _TYPING: "checks dicts queries selections tables",
     f"{_TYPING}.for_{{checker}}": (
         "COMPUTED Additions Also AnySort BuiltDict BuiltNames BuiltNamesOr ByChecker ClassNeedsTenant Computed Either "

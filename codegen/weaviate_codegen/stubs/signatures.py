@@ -80,7 +80,7 @@ class Signature:
         """
         if checker is not Checker.PYRIGHT:
             return self
-        guards = (Parameter("_" * length, variable, "COMPUTED", is_keyword=True) for length in (1, 2, 3))
+        guards = (Parameter(f"_{number}", variable, "COMPUTED", is_keyword=True) for number in (1, 2, 3))
         return replace(self, parameters=tuple(sorted((*self.parameters, *guards), key=lambda item: "**" in item.name)))
 
     def required_up_to(self, name: str) -> Signature:
@@ -157,7 +157,7 @@ class Sources:
 
     def methods(self, module: str, class_name: str) -> dict[str, list[Signature]]:
         """Return the public methods of a class: the overloads of each, then its implementation."""
-        tree = ast.parse(self._read(f"{module.replace('.', '/')}.py"))
+        tree = self._tree(module)
         own = f"weaviate.{module}"
         homes = dict(_imported(tree))
         self.homes[class_name] = own
@@ -168,6 +168,20 @@ class Sources:
                     self.homes.setdefault(name.id, homes.get(name.id, own))
             methods.setdefault(node.name, []).append(_signature(node))
         return methods
+
+    def docstring(self, module: str, class_name: str, name: str) -> str | None:
+        """Return the docstring of a property."""
+        members = _class(self._tree(module), class_name).body
+        return next(
+            ast.get_docstring(node) for node in members if isinstance(node, ast.FunctionDef) and node.name == name
+        )
+
+    def _tree(self, module: str) -> ast.Module:
+        return ast.parse(self._read(f"{module.replace('.', '/')}.py"))
+
+
+def _class(tree: ast.Module, name: str) -> ast.ClassDef:
+    return next(node for node in tree.body if isinstance(node, ast.ClassDef) and node.name == name)
 
 
 def _imported(tree: ast.Module) -> Iterator[tuple[str, str]]:
@@ -180,8 +194,7 @@ def _imported(tree: ast.Module) -> Iterator[tuple[str, str]]:
 
 
 def _public_methods(tree: ast.Module, class_name: str) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
-    owner = next(node for node in tree.body if isinstance(node, ast.ClassDef) and node.name == class_name)
-    for node in owner.body:
+    for node in _class(tree, class_name).body:
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
             is_property = any(ast.unparse(decorator) != "overload" for decorator in node.decorator_list)
             if not is_property and not node.name.startswith("_"):

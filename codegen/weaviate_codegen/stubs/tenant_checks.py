@@ -14,11 +14,11 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 NEEDS_TENANT = {
-    "Batch.add_data_object": "queries.NeedsNoTenant",
+    "Batch.add_data_object": "NeedsNoTenant",
     "Batch.add_reference": "Model",
     "Batch.delete_objects": None,
     "Batch.import_objects": None,
-    "DataObject.create": "queries.NeedsNoTenant",
+    "DataObject.create": "NeedsNoTenant",
     "DataObject.delete": None,
     "DataObject.exists": None,
     "DataObject.export": None,
@@ -69,7 +69,7 @@ def _without_tenant(anything: Signature, method: Signature, first: str | None, c
     elif first:
         yield _up_to(anything, method.parameters[0].name, first)
     names = "str" if checker is Checker.OTHERS else "_Untenanted"
-    classes = f"{names} | type[queries.NeedsNoTenant]"
+    classes = f"{names} | type[NeedsNoTenant]"
     if method.type_of(name).endswith("None") and not method.type_of("data_object"):  # an object may know its tenant
         yield _up_to(anything, name, f"{classes} | None")
     else:
@@ -84,7 +84,7 @@ def _with_tenant(anything: Signature) -> Iterator[Signature]:
 
 def _for_mypy(anything: Signature, first: str | None) -> Iterator[Signature]:
     """Yield the overload that mypy reports for a typed object, then those for computed arguments."""
-    if first == "queries.NeedsNoTenant":
+    if first == "NeedsNoTenant":
         yield _up_to(anything, "data_object", "ObjectNeedsTenant")
     yield _up_to(anything, _class_parameter(anything), "Computed | Variable[_String]", is_required=True)
     for name in "data_object", "where":

@@ -77,7 +77,7 @@ def names_are_variables(client: TypedClient, name: str, values: dict[str, str]) 
     query.with_sort({"path": [name], "order": name})
     query.with_sort({"path": ["title"], "order": name})
     query.with_near_text("a", target=name)  # mypy
-    query.with_consistency_level(name).with_rerank(name).with_additional(name)  # mypy
+    query.with_consistency_level(name).with_rerank(name).with_additional(name)
     query.with_hybrid("a", fusion_type=name, target=name)  # mypy
     client.query.get(Article).with_near_text("a", target=name).with_hybrid("a", target=name).do()  # mypy
     client.query.get(Article).with_consistency_level(name).with_generate("a", provider=name).do()  # mypy

@@ -16,7 +16,7 @@ from weaviate_graphql import arguments
 from weaviate_graphql import types as graphql
 from weaviate_rest import results, settings
 
-from weaviate import responses
+from weaviate import responses, types
 from weaviate.classes._typing.by_checker import BuiltPath, WithOperator, WithOrder
 from weaviate.classes._typing.by_checker import ByChecker as ByChecker
 from weaviate.classes._typing.by_checker import ComputedFilter as ComputedFilter
@@ -39,9 +39,9 @@ _Operator = TypeVar("_Operator")
 Level: TypeAlias = ConsistencyLevel | graphql.ConsistencyLevel
 FusionType: TypeAlias = graphql.FusionType
 Provider: TypeAlias = arguments.Provider
-Backend: TypeAlias = Literal["azure", "filesystem", "gcs", "s3"]
-Output: TypeAlias = Literal["minimal", "verbose"]
-ShardStatus: TypeAlias = Literal["READONLY", "READY"]
+Backend: TypeAlias = types.Backend
+Output: TypeAlias = types.Output
+ShardStatus: TypeAlias = types.ShardStatus
 Vectors: TypeAlias = Vector | Mapping[_Name, Vector]
 
 AdditionalFields: TypeAlias = (

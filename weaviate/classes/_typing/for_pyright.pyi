@@ -5,7 +5,7 @@ literal if it also gives the variable a `str`. It has two ways to do that:
 
 * A protocol, as in `ComputedDict`, takes the `str` from the result of `__repr__`. That fails for a string, because
   pyright forgets its literal before it matches a protocol.
-* The keyword `_: Computed = COMPUTED`, which no program passes. Editors show it.
+* The keyword `_1: Computed = COMPUTED`, which no program passes. pyright doesn't complete it, as it would `_`.
 
 An overload can't have both. After the keyword, pyright would infer the keys of a written dict as `str`.
 """

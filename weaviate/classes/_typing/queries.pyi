@@ -13,6 +13,7 @@ from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes._typing import dicts
 from weaviate.classes._typing.checks import Checks, Nothing
 from weaviate.classes._typing.generated.clauses import AggregateClausesByName, GetClausesByName
+from weaviate.classes._typing.tenancy import NeedsNoTenant as NeedsNoTenant
 from weaviate.classes.queries import TypedAggregate, TypedGet
 from weaviate.classes.record import Model, VectorNames
 from weaviate.gql.aggregate import AggregateBuilder
@@ -51,12 +52,6 @@ class CheckedClassWithTenants(CheckedClass[_Class, _Vector, _Checks_co], Protoco
     """A multi-tenant class."""
 
     def __tenant__(self) -> str: ...
-
-class NeedsNoTenant(Protocol):
-    """An object that is not known to be of a multi-tenant class."""
-
-    @classmethod
-    def __tenant__(cls) -> None: ...
 
 # The `self` of `with_options`, whose results are classes of the stub
 

@@ -65,6 +65,9 @@ class SelectsWithoutTenants(Selects[A, V, _Checks_co, Owner, _Tag_contra, _Row_c
 class SelectsWithTenants(Selects[A, V, _Checks_co, Owner, _Tag_contra, _Row_co], Protocol):
     def __tenant__(self) -> str: ...
 
+class StoredWithoutTenants(SelectsStored[A, V, Owner, _Tag_contra, _Row_co], Protocol):
+    def __tenant__(self) -> None: ...
+
 class GeneratingRow(Protocol[_Row_co]):
     def __generated__(self) -> _Row_co: ...
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Generic, overload
 
 from weaviate._core.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
@@ -16,19 +16,21 @@ from weaviate.data.objects import (
     uuid_and_class,
 )
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.types import is_list_or_tuple
+from weaviate.types import Usable_contra, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate.classes._typing.tenancy import NeedsNoTenant
     from weaviate.classes.record import Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
+    from weaviate.gql.argument_checker import LevelName
     from weaviate.types import UUID, ClassName, JsonObject
 
 
-class Reference:
+class Reference(Generic[Usable_contra]):
     """Adds, replaces and deletes cross-references from a property of one object to other objects.
 
     Give each object by its uuid and class name, or as an object of a typed class. The server does not deduplicate
@@ -40,14 +42,59 @@ class Reference:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
+    # `classes/_typing/tenancy.pyi` explains the overloads that annotate `self`.
+    @overload
     def add(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def add(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def add(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def add(
+        self: Reference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    def add(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Add a reference.
@@ -66,14 +113,58 @@ class Reference:
             change_references(operations.objects_class_references_create.build, source, beacon, "Add reference", 200)
         )
 
+    @overload
     def delete(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def delete(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def delete(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_name: ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def delete(
+        self: Reference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuid: UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_name: ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    def delete(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Delete all references from the property to one target object. It is not an error if there are none."""
@@ -85,14 +176,58 @@ class Reference:
             change_references(operations.objects_class_references_delete.build, source, beacon, "Delete reference", 204)
         )
 
+    @overload
     def update(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        *,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def update(
+        self,
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: str | type[Usable_contra] | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None: ...
+    @overload
+    def update(
+        self: Reference[NeedsNoTenant],
+        from_uuid: UUID | Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None,
+        to_class_names: Sequence[ClassName] | ClassName | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None,
+        tenant: str | None,
+    ) -> None: ...
+    @overload
+    def update(
+        self: Reference[NeedsNoTenant],
+        from_uuid: Model,
+        from_property_name: str | ReferenceExpression[Any, Any],
+        to_uuids: Sequence[UUID | Model] | UUID | Model,
+        from_class_name: ClassName | None = None,
+        to_class_names: Sequence[ClassName] | ClassName | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> None: ...
+    def update(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         from_uuid: UUID | Model,
         from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""

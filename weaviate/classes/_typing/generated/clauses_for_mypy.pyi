@@ -44,8 +44,10 @@ from weaviate.classes.typed_conditions import Condition
 from weaviate.classes.typed_conditions import Ordering
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.argument_checker import Ask
+from weaviate.gql.argument_checker import FusionName
 from weaviate.gql.argument_checker import NearText
 from weaviate.gql.argument_checker import NearVector
+from weaviate.gql.argument_checker import ProviderName
 from weaviate.gql.argument_checker import Sort
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.builder import VectorName
@@ -452,14 +454,14 @@ class TypedGetClauses(
     def with_hybrid(
         self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
         vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | None | Variable[_String] = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> _Self: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | None | Variable[_String] = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> _Unchecked: ...
     @overload
@@ -636,13 +638,15 @@ class TypedGetClauses(
     def with_generate(
         self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+        provider: ProviderName | OtherText | None | Variable[_String] = None, model: str | None = None,
+        options: AnyDict | None = None,
     ) -> _Self: ...
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+        provider: ProviderName | OtherText | None | Variable[_String] = None, model: str | None = None,
+        options: AnyDict | None = None,
     ) -> _Unchecked: ...
     @overload
     def with_generate(
@@ -705,7 +709,7 @@ class TypedGetClauses(
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self: ...
     @overload
-    def with_consistency_level(self, consistency_level: Computed) -> Self: ...
+    def with_consistency_level(self, consistency_level: Computed | Variable[_String]) -> Self: ...
 
 class _GetClauses(_Searches[_Same], GetQuery[JsonObject, str], Generic[_Same]):
     @overload
@@ -921,7 +925,7 @@ class _GetClauses(_Searches[_Same], GetQuery[JsonObject, str], Generic[_Same]):
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self: ...
     @overload
-    def with_consistency_level(self, consistency_level: Computed) -> Self: ...
+    def with_consistency_level(self, consistency_level: Computed | Variable[_String]) -> Self: ...
 
 class GetClausesByName(_GetClauses[Never]):
     def __same__(self) -> Never: ...
@@ -982,8 +986,8 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
-        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions[VectorName]],
+        properties: Sequence[str | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | FusionName | str | None = None, **options: Unpack[HybridOptions[VectorName]],
     ) -> _Unchecked: ...
     @overload
     def with_hybrid(

@@ -48,8 +48,10 @@ from weaviate.classes.typed_conditions import Condition
 from weaviate.classes.typed_conditions import Ordering
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.argument_checker import Ask
+from weaviate.gql.argument_checker import FusionName
 from weaviate.gql.argument_checker import NearText
 from weaviate.gql.argument_checker import NearVector
+from weaviate.gql.argument_checker import ProviderName
 from weaviate.gql.argument_checker import Sort
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.builder import VectorName
@@ -151,8 +153,8 @@ class _TypedSearches(Generic[A, VectorName]):
         several vectors are combined."""
     @overload
     def with_near_vector(
-        self: _Unchecked, content: Vector | NearVector | AnyDict, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+        self: _Unchecked, content: Vector | NearVector | AnyDict, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
         """For a computed value."""
     @overload
@@ -164,8 +166,8 @@ class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+        content: Vector | BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
     @overload
@@ -185,8 +187,8 @@ class _TypedSearches(Generic[A, VectorName]):
         [...], "force": 0.5}`. They also accept `objects` in place of `concepts`."""
     @overload
     def with_near_text(
-        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+        self: _Unchecked, content: str | Sequence[str] | NearText | AnyDict, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
         """For a computed value."""
     @overload
@@ -198,8 +200,8 @@ class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+        content: Sequence[str] | BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
     @overload
@@ -215,8 +217,8 @@ class _TypedSearches(Generic[A, VectorName]):
         """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
     @overload
     def with_near_object(
-        self: _Unchecked, content: Neighbor, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+        self: _Unchecked, content: Neighbor, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
         """For a computed value."""
     @overload
@@ -228,8 +230,8 @@ class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
-        content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+        content: UUID | Model | Ref[Any] | BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
     @overload
@@ -245,8 +247,8 @@ class _TypedSearches(Generic[A, VectorName]):
         """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
     @overload
     def with_near_image(
-        self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
+        self: _Unchecked, content: Media | AnyDict, encode: bool = True, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[SearchOptions[VectorName | Computed]],
     ) -> _Unchecked:
         """For a computed value."""
     @overload
@@ -258,7 +260,7 @@ class _TypedSearches(Generic[A, VectorName]):
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        encode: bool = True, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
@@ -330,8 +332,8 @@ class _Searches:
     @overload
     def with_near_vector(
         self: checks.Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
-        content: Vector | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+        content: Vector | BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
     @overload
@@ -352,8 +354,8 @@ class _Searches:
     @overload
     def with_near_text(
         self: checks.Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
-        content: Sequence[str] | BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
+        content: Sequence[str] | BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
     @overload
@@ -371,7 +373,7 @@ class _Searches:
     @overload
     def with_near_object(
         self: checks.Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]], content: UUID | BuiltDict[Computed],
-        *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
@@ -390,7 +392,7 @@ class _Searches:
     @overload
     def with_near_image(
         self: checks.Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]], content: Media | BuiltDict[Computed],
-        encode: bool = True, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        encode: bool = True, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> _Self:
         """For a computed value."""
@@ -431,42 +433,50 @@ class TypedGetClauses(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Sized[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Sized[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_hybrid(
         self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
         vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: checks.SelectedSearchesKeywords[_Self], query: str, alpha: float | None = None,
+        vector: Vector | None = None, properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
+        **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
     ) -> _Self: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | None = None,
+        fusion_type: HybridFusion | FusionName | OtherText | None = None,
         **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None,
-        fusion_type: HybridFusion | dicts.FusionType | OtherText | Computed | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | FusionName | OtherText | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[HybridOptions[VectorName | Computed, OtherText | Computed]],
     ) -> _Unchecked: ...
     @overload
@@ -487,8 +497,8 @@ class TypedGetClauses(
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[_Name | Sized[A]] | None = None,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -504,8 +514,8 @@ class TypedGetClauses(
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: BuiltNamesOr[Computed, Sized[A]] | None = None,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -520,7 +530,7 @@ class TypedGetClauses(
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Sized[A]] | None = None, fusion_type: HybridFusion | _Fusion | None = None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self: ...
     @overload
@@ -607,25 +617,25 @@ class TypedGetClauses(
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        properties: Computed | Variable[_String], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        properties: BuiltNamesOr[Computed, checks.AdditionalOf[A]] | BuiltDict[Computed], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: Sequence[checks.AdditionalOf[A]], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        properties: Sequence[checks.AdditionalOf[A]], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
-        _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
+        _1: NoTypo = COMPUTED, _2: NoTypo = COMPUTED, _3: NoTypo = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
@@ -636,20 +646,27 @@ class TypedGetClauses(
     def with_generate(
         self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+        provider: ProviderName | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
+        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        provider: ProviderName | OtherText | Computed | None = None, model: str | None = None,
+        options: AnyDict | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: dicts.Provider | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
+        provider: ProviderName | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
     ) -> _Unchecked: ...
     @overload
     def with_generate(
         self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: dicts.Provider | OtherText | Computed | None = None, model: str | None = None,
-        options: AnyDict | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        provider: ProviderName | OtherText | Computed | None = None, model: str | None = None,
+        options: AnyDict | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Unchecked: ...
     @overload
     def with_generate(
@@ -664,8 +681,8 @@ class TypedGetClauses(
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[_Name | Filterable[A]] | None = None, *,
         provider: _Provider | Computed | None = None, model: str | None = None,
-        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        options: _Dict | BuiltDict[Computed] | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_generate(
@@ -673,8 +690,8 @@ class TypedGetClauses(
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
         provider: _Provider | Computed | None = None, model: str | None = None,
-        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        options: _Dict | BuiltDict[Computed] | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_rerank(
@@ -690,7 +707,7 @@ class TypedGetClauses(
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
-        query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        query: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_argument(self: _Unchecked, name: str, value: Any) -> _Unchecked: ...
@@ -702,13 +719,14 @@ class TypedGetClauses(
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
-        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        value: Any, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | OtherText | Rough) -> Self: ...
     @overload
     def with_consistency_level(
-        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, consistency_level: Computed | Variable[_String], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self: ...
 
 class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
@@ -728,21 +746,21 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
-        depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        depth: int | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.SearchesKeywords[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_hybrid(
@@ -761,8 +779,8 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -778,8 +796,8 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: BuiltNamesOr[Computed, Never] | None = None,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -793,8 +811,8 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
-        fusion_type: HybridFusion | _Fusion | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self: ...
     @overload
@@ -848,24 +866,24 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: Computed | Variable[_String], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        properties: Computed | Variable[_String], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
-        properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        properties: BuiltNamesOr[Computed, Never] | BuiltDict[Computed], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]], properties: Sequence[Never], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, checks.LenientClass, object], properties: ByChecker[NoTypo, Variable[NoTypo]], *,
-        _: NoTypo = COMPUTED, __: NoTypo = COMPUTED, ___: NoTypo = COMPUTED,
+        _1: NoTypo = COMPUTED, _2: NoTypo = COMPUTED, _3: NoTypo = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_additional(
@@ -884,8 +902,8 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: Sequence[_Name] | None = None, *, provider: _Provider | Computed | None = None,
-        model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        model: str | None = None, options: _Dict | BuiltDict[Computed] | None = None, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_generate(
@@ -893,8 +911,8 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
         single_prompt: str | None = None, grouped_task: str | None = None,
         grouped_properties: BuiltNamesOr[Computed, Never] | None = None, *,
         provider: _Provider | Computed | None = None, model: str | None = None,
-        options: _Dict | BuiltDict[Computed] | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        options: _Dict | BuiltDict[Computed] | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_rerank(
@@ -903,7 +921,7 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     @overload
     def with_rerank(
         self: checks.Reranks[_Self, checks.TakesText[_Name], object], property: Computed | Variable[_String],
-        query: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        query: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_argument(
@@ -913,13 +931,14 @@ class GetClausesByName(_Searches, GetQuery[JsonObject, str]):
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesGetArgument[_Name]], name: Computed | Variable[_String],
-        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        value: Any, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self: ...
     @overload
     def with_consistency_level(
-        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, consistency_level: Computed | Variable[_String], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self: ...
 
 class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A, VectorName], Generic[A, VectorName]):
@@ -940,34 +959,34 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name | Filterable[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str,
         properties: Sequence[str | Filterable[A]] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
-        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions[VectorName]],
+        properties: Sequence[str | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | FusionName | str | None = None, **options: Unpack[HybridOptions[VectorName]],
     ) -> _Unchecked: ...
     @overload
     def with_hybrid(
         self: _Unchecked, query: str, alpha: float | None = None, vector: Vector | None = None,
-        properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
-        **options: Unpack[HybridOptions[VectorName | Computed]],
+        properties: Sequence[str | Filterable[A]] | None = None, *,
+        fusion_type: HybridFusion | FusionName | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[HybridOptions[VectorName | Computed]],
     ) -> _Unchecked: ...
     @overload
     def with_hybrid(
@@ -988,8 +1007,8 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[_Name | Filterable[A]] | None = None, *,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -1005,8 +1024,8 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: BuiltNamesOr[Computed, Filterable[A]] | None = None, *,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -1021,7 +1040,7 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None, *, fusion_type: HybridFusion | _Fusion | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self: ...
     @overload
@@ -1049,7 +1068,7 @@ class TypedAggregateClauses(_TypedSearches[A, VectorName], TypedAggregateQuery[A
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
-        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        value: Any, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
 
 class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
@@ -1064,20 +1083,20 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: Sequence[_Name] | None = None, *, search_operator: _Operator | BuiltDict[Computed] | None = None,
-        depth: int | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        depth: int | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.TakesKeywords[_Name], checks.TakesOperator[_Operator]], query: str,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
         search_operator: _Operator | BuiltDict[Computed] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_bm25(
         self: checks.Query[_Self, checks.LenientClass, object], query: str, properties: Sequence[str] | None = None, *,
         search_operator: dicts.SearchWithOperator[Computed, _String] | None = None, depth: int | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
     @overload
     def with_hybrid(
@@ -1096,8 +1115,8 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[_Name] | None = None,
-        *, fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        *, fusion_type: HybridFusion | _Fusion | Computed | None = None, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -1113,8 +1132,8 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None,
         properties: BuiltNamesOr[Computed, Never] | None = None, *,
-        fusion_type: HybridFusion | _Fusion | Computed | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
         **options: Unpack[
             dicts.HybridOptions[
                 _Vector | Computed, _Targets | BuiltDict[Computed], _Search | BuiltDict[Computed],
@@ -1128,8 +1147,8 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
             _Self, checks.LenientClass, checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str, alpha: float | None = None, vector: Vector | None = None, properties: Sequence[str] | None = None,
-        *, fusion_type: HybridFusion | _Fusion | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        *, fusion_type: HybridFusion | _Fusion | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, dicts.SearchWithOperator[Computed, _String]]],
     ) -> _Self: ...
     @overload
@@ -1151,5 +1170,5 @@ class AggregateClausesByName(_Searches, AggregateQuery[JsonObject, str]):
     @overload
     def with_argument(
         self: checks.Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: Computed | Variable[_String],
-        value: Any, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        value: Any, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...

@@ -8,19 +8,35 @@ from collections.abc import Awaitable
 from collections.abc import Callable
 from collections.abc import Mapping
 from typing import Literal
+from typing import Never
 from typing import Self
 from typing import overload
+from weaviate.aio.batch import AsyncBatch
+from weaviate.aio.data import AsyncDataObject
+from weaviate.aio.query import AsyncQuery
 from weaviate.async_client import AsyncClient
 from weaviate.async_client import AsyncRestT_co
+from weaviate.batch.crud_batch import Batch
+from weaviate.classes._typing import queries
+from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.client import Client
 from weaviate.client import RestT_co
 from weaviate.config import Retry
+from weaviate.data.crud_data import DataObject
+from weaviate.gql.query import Query
 from weaviate.types import TimeoutConfig
+from weaviate.types import TypedClass
 
 
 class TypedClient(Client[RestT_co]):
     """`weaviate.Client`, on which type checkers report a forgotten tenant."""
 
+    batch: Batch[NeedsNoTenant]
+    """Import, update and delete many objects and references."""
+    data_object: DataObject[NeedsNoTenant]
+    """Create, read, update and delete single objects."""
+    query: Query[Never, queries.TenantMissing]
+    """Search, filter and aggregate objects."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
@@ -56,9 +72,22 @@ class TypedClient(Client[RestT_co]):
 class TenantClient(TypedClient[RestT_co]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
 
+    batch: Batch[TypedClass]
+    """Import, update and delete many objects and references."""
+    data_object: DataObject[TypedClass]
+    """Create, read, update and delete single objects."""
+    query: Query[Never, queries.Ready]
+    """Search, filter and aggregate objects."""
+
 class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
     """`weaviate.AsyncClient`, on which type checkers report a forgotten tenant."""
 
+    batch: AsyncBatch[NeedsNoTenant]
+    """Import, update and delete many objects and references."""
+    data_object: AsyncDataObject[NeedsNoTenant]
+    """Create, read, update and delete single objects."""
+    query: AsyncQuery[Never, queries.TenantMissing]
+    """Search, filter and aggregate objects."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
@@ -93,3 +122,10 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
 
 class AsyncTenantClient(AsyncTypedClient[AsyncRestT_co]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
+
+    batch: AsyncBatch[TypedClass]
+    """Import, update and delete many objects and references."""
+    data_object: AsyncDataObject[TypedClass]
+    """Create, read, update and delete single objects."""
+    query: AsyncQuery[Never, queries.Ready]
+    """Search, filter and aggregate objects."""

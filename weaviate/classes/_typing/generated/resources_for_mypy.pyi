@@ -59,6 +59,7 @@ from weaviate.classes._typing.for_mypy import Or
 from weaviate.classes._typing.for_mypy import Rough
 from weaviate.classes._typing.for_mypy import Table
 from weaviate.classes._typing.for_mypy import Variable
+from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -84,6 +85,7 @@ from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
 from weaviate.files.sources import VectorSource
+from weaviate.gql.argument_checker import LevelName
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
@@ -93,9 +95,12 @@ from weaviate.schema.properties.crud_properties import Property
 from weaviate.schema.types import ClassSettings
 from weaviate.schema.types import PropertySettings
 from weaviate.types import AnyDict
+from weaviate.types import Backend
 from weaviate.types import ClassName
 from weaviate.types import JsonObject
+from weaviate.types import Output
 from weaviate.types import PydanticModel
+from weaviate.types import ShardStatus
 from weaviate.types import TimeoutConfig
 from weaviate.types import UUID
 from weaviate.types import VectorInput
@@ -126,10 +131,10 @@ class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never: ...
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -155,8 +160,7 @@ class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
     def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
-        **rest: Any,
+        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -176,7 +180,7 @@ class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
@@ -193,7 +197,7 @@ class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
     def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -206,10 +210,10 @@ class AddTenantToCreate(Method, Generic[_Untenanted]):
     @overload
     def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never: ...
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -232,7 +236,7 @@ class AddTenantToDelete(Method, Generic[_Untenanted]):
     def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -248,7 +252,7 @@ class AddTenantToExists(Method, Generic[_Untenanted]):
     def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -265,7 +269,7 @@ class AddTenantToExport(Method, Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
@@ -281,7 +285,7 @@ class AddTenantToGet(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -301,7 +305,7 @@ class AddTenantToGetById(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -319,7 +323,7 @@ class AddTenantToIterate(Method, Generic[_Untenanted]):
     @overload
     def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
     @overload
@@ -336,7 +340,7 @@ class AddTenantToReplace(Method, Generic[_Untenanted]):
     def __call__(self, data_object: Model, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -361,7 +365,7 @@ class AddTenantToUpdate(Method, Generic[_Untenanted]):
     def __call__(self, data_object: Model, **rest: Any) -> Never: ...
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -388,7 +392,7 @@ class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -414,7 +418,7 @@ class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -440,7 +444,7 @@ class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never: ...
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
@@ -472,13 +476,13 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
@@ -505,13 +509,13 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
@@ -557,13 +561,13 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
@@ -590,13 +594,13 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
@@ -909,7 +913,7 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
-        self, class_name: Computed, output: str | None = None,
+        self, class_name: Computed, output: Output | str | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
@@ -923,7 +927,7 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
-        self, class_name: Computed, output: str | None = None,
+        self, class_name: Computed, output: Output | str | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
@@ -942,19 +946,19 @@ class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -975,19 +979,19 @@ class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1009,21 +1013,21 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        to_class_names: BuiltNames[Computed] | Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1073,7 +1077,7 @@ class DataObjectCreate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1084,7 +1088,7 @@ class DataObjectCreate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1104,7 +1108,7 @@ class DataObjectUpdate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1115,7 +1119,7 @@ class DataObjectUpdate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1135,7 +1139,7 @@ class DataObjectReplace(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1146,7 +1150,7 @@ class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1154,8 +1158,8 @@ class DataObjectGetById(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1185,8 +1189,8 @@ class AsyncDataObjectGetById(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     async def __call__(
@@ -1216,9 +1220,9 @@ class DataObjectGet(Method):
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        *, class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1265,9 +1269,9 @@ class AsyncDataObjectGet(Method):
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        *, class_name: Computed, node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        *, class_name: Computed, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     async def __call__(
@@ -1316,7 +1320,7 @@ class DataObjectIterate(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1377,7 +1381,7 @@ class AsyncDataObjectIterate(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1438,7 +1442,7 @@ class DataObjectExport(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1499,7 +1503,7 @@ class AsyncDataObjectExport(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1562,8 +1566,8 @@ class DataObjectDelete(Method, Generic[_KnownName, _Result]):
     ) -> _Result: ...
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1579,8 +1583,8 @@ class DataObjectExists(Method, Generic[_KnownName, _Result]):
     ) -> _Result: ...
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        self, uuid: UUID | Model, class_name: Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1877,7 +1881,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None,
+        self, class_name: Computed, status: ShardStatus | str, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     def update_class_shard(
@@ -1967,7 +1971,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None,
+        self, class_name: Computed, status: ShardStatus | str, shard_name: str | None = None,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(

@@ -44,6 +44,7 @@ from weaviate.classes._typing.checks import Method
 from weaviate.classes._typing.for_others import Also
 from weaviate.classes._typing.for_others import NoResult
 from weaviate.classes._typing.for_others import Table
+from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -69,6 +70,7 @@ from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
 from weaviate.files.sources import VectorSource
+from weaviate.gql.argument_checker import LevelName
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
@@ -76,6 +78,7 @@ from weaviate.schema.crud_schema import Schema
 from weaviate.schema.properties.crud_properties import Property
 from weaviate.types import AnyDict
 from weaviate.types import ClassName
+from weaviate.types import Output
 from weaviate.types import PydanticModel
 from weaviate.types import TimeoutConfig
 from weaviate.types import UUID
@@ -103,12 +106,10 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Method):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
-    def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
+    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -125,7 +126,7 @@ class AddTenantToBatchAddReference(Method):
         """Check the tenant."""
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, from_object_uuid: Any, from_object_class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -140,7 +141,7 @@ class AddTenantToBatchAddReference(Method):
 
 class AddTenantToBatchDeleteObjects(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -153,7 +154,7 @@ class AddTenantToBatchDeleteObjects(Method):
 
 class AddTenantToBatchImportObjects(Method):
     @overload
-    def __call__(self, objects: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, objects: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -161,12 +162,10 @@ class AddTenantToBatchImportObjects(Method):
 
 class AddTenantToCreate(Method):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
-    def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
+    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -181,7 +180,7 @@ class AddTenantToCreate(Method):
 class AddTenantToDelete(Method):
     @overload
     def __call__(
-        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -196,7 +195,7 @@ class AddTenantToDelete(Method):
 class AddTenantToExists(Method):
     @overload
     def __call__(
-        self, uuid: Any, class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -210,7 +209,7 @@ class AddTenantToExists(Method):
 
 class AddTenantToExport(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -220,7 +219,7 @@ class AddTenantToGet(Method):
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -237,7 +236,7 @@ class AddTenantToGetById(Method):
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -252,7 +251,7 @@ class AddTenantToGetById(Method):
 
 class AddTenantToIterate(Method):
     @overload
-    def __call__(self, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -263,9 +262,7 @@ class AddTenantToReplace(Method):
     def __call__(self, data_object: Model, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
-    def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
+    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -282,9 +279,7 @@ class AddTenantToUpdate(Method):
     def __call__(self, data_object: Model, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
-    def __call__(
-        self, data_object: Any, class_name: str | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
+    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -303,7 +298,7 @@ class AddTenantToReferenceAdd(Method):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -323,7 +318,7 @@ class AddTenantToReferenceDelete(Method):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -343,7 +338,7 @@ class AddTenantToReferenceUpdate(Method):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: str | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -582,7 +577,7 @@ class async_batch_update_objects(Method):
 class batch_delete_objects(Method, Generic[_Result]):
     @overload
     def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: str = "minimal",
+        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: Output | str = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
@@ -596,14 +591,14 @@ class batch_delete_objects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
+        output: Output | str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
     ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
     @overload
     def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: str = "minimal", dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        self, class_name: str, where: Where | AnyDict | Condition[Any], output: Output | str = "minimal",
+        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
     ) -> _Result:
         """Delete the objects that match a filter, and return how many matched and how many were deleted."""
 
@@ -663,7 +658,7 @@ class reference_add(Method, Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Add a reference."""
 
@@ -671,7 +666,7 @@ class reference_delete(Method, Generic[_Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Delete all references from the property to one target object. It is not an error if there are none."""
 
@@ -680,7 +675,7 @@ class reference_update(Method, Generic[_Result]):
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
 
@@ -720,7 +715,7 @@ class data_object_create(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
@@ -729,13 +724,13 @@ class data_object_create(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Create an object and return its uuid."""
     @overload
     def __call__(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Create an object and return its uuid."""
 
@@ -743,7 +738,7 @@ class data_object_update(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
@@ -754,13 +749,13 @@ class data_object_update(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Change some properties of an object."""
     @overload
     def __call__(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Change some properties of an object."""
 
@@ -768,7 +763,7 @@ class data_object_replace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Replace an object. Properties and vectors that are not given are removed.
 
@@ -780,13 +775,13 @@ class data_object_replace(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Replace an object."""
     @overload
     def __call__(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> _Result:
         """Replace an object."""
 
@@ -794,8 +789,8 @@ class data_object_get_by_id(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid, or None if it does not exist.
 
@@ -810,7 +805,7 @@ class data_object_get_by_id(Method):
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
@@ -818,8 +813,8 @@ class async_data_object_get_by_id(Method):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid, or None if it does not exist.
 
@@ -828,7 +823,7 @@ class async_data_object_get_by_id(Method):
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> NoResult:
         """Return the object with this uuid, or None if it does not exist."""
 
@@ -836,9 +831,9 @@ class data_object_get(Method):
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
@@ -850,17 +845,17 @@ class data_object_get(Method):
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[A]:
         """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult:
         """Return the object with this uuid."""
 
@@ -868,9 +863,9 @@ class async_data_object_get(Method):
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> A | None:
         """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
@@ -882,17 +877,17 @@ class async_data_object_get(Method):
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None,
+        class_name: type[A], node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> list[A]:
         """Return the object with this uuid."""
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, limit: int | None = None, after: UUID | None = None,
-        offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult:
         """Return the object with this uuid."""
 
@@ -903,7 +898,7 @@ class data_object_iterate(Method):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -929,7 +924,7 @@ class data_object_iterate(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -937,7 +932,7 @@ class data_object_iterate(Method):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -946,7 +941,7 @@ class data_object_iterate(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -954,7 +949,7 @@ class data_object_iterate(Method):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
@@ -965,7 +960,7 @@ class async_data_object_iterate(Method):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
@@ -984,7 +979,7 @@ class async_data_object_iterate(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[selections.Result]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -992,7 +987,7 @@ class async_data_object_iterate(Method):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -1001,7 +996,7 @@ class async_data_object_iterate(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[A]:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
@@ -1009,7 +1004,7 @@ class async_data_object_iterate(Method):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult:
         """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
@@ -1020,7 +1015,7 @@ class data_object_export(Method):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -1057,7 +1052,7 @@ class data_object_export(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1065,7 +1060,7 @@ class data_object_export(Method):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1074,7 +1069,7 @@ class data_object_export(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1082,7 +1077,7 @@ class data_object_export(Method):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
@@ -1093,7 +1088,7 @@ class async_data_object_export(Method):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -1122,7 +1117,7 @@ class async_data_object_export(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[selections.Result]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1130,7 +1125,7 @@ class async_data_object_export(Method):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1139,7 +1134,7 @@ class async_data_object_export(Method):
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[A]:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
@@ -1147,7 +1142,7 @@ class async_data_object_export(Method):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> NoResult:
         """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
@@ -1163,7 +1158,7 @@ class data_object_delete(Method, Generic[_Result]):
         object raises `UnexpectedStatusCodeException`."""
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | str | None = None,
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> _Result:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
@@ -1183,7 +1178,7 @@ class data_object_exists(Method, Generic[_Result]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | str | None = None,
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
     ) -> _Result:
         """Return True if the object exists on the server."""

@@ -55,6 +55,7 @@ from weaviate.classes._typing.for_pyright import Computed
 from weaviate.classes._typing.for_pyright import ComputedDict
 from weaviate.classes._typing.for_pyright import NoResult
 from weaviate.classes._typing.for_pyright import Table
+from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.classes.expressions import Condition
 from weaviate.classes.expressions import Selectable
 from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
@@ -80,6 +81,7 @@ from weaviate.files.sources import IfExists
 from weaviate.files.sources import Objects
 from weaviate.files.sources import UuidSource
 from weaviate.files.sources import VectorSource
+from weaviate.gql.argument_checker import LevelName
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
@@ -89,9 +91,12 @@ from weaviate.schema.properties.crud_properties import Property
 from weaviate.schema.types import ClassSettings
 from weaviate.schema.types import PropertySettings
 from weaviate.types import AnyDict
+from weaviate.types import Backend
 from weaviate.types import ClassName
 from weaviate.types import JsonObject
+from weaviate.types import Output
 from weaviate.types import PydanticModel
+from weaviate.types import ShardStatus
 from weaviate.types import TimeoutConfig
 from weaviate.types import UUID
 from weaviate.types import VectorInput
@@ -118,11 +123,11 @@ _Writes = TypeVar("_Writes", covariant=True)
 
 class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -135,8 +140,8 @@ class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -146,8 +151,7 @@ class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any,
-        **rest: Any,
+        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -161,14 +165,14 @@ class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
@@ -180,34 +184,32 @@ class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
     @overload
-    def __call__(
-        self, objects: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
+    def __call__(self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(
-        self, objects: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, objects: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToCreate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, data_object: queries.NeedsNoTenant, **rest: Any) -> Never:
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -221,15 +223,15 @@ class AddTenantToCreate(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToDelete(Method, Generic[_Untenanted]):
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -242,15 +244,15 @@ class AddTenantToDelete(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToExists(Method, Generic[_Untenanted]):
     @overload
     def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -263,22 +265,22 @@ class AddTenantToExists(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, uuid: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToExport(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(
-        self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -286,7 +288,7 @@ class AddTenantToGet(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -300,8 +302,8 @@ class AddTenantToGet(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -309,7 +311,7 @@ class AddTenantToGetById(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -323,22 +325,22 @@ class AddTenantToGetById(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, *args: Any, class_name: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
 class AddTenantToIterate(Method, Generic[_Untenanted]):
     @overload
-    def __call__(self, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any) -> Never:
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
         """Check the tenant."""
     @overload
     def __call__(
-        self, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -348,7 +350,7 @@ class AddTenantToReplace(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -362,8 +364,8 @@ class AddTenantToReplace(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -373,7 +375,7 @@ class AddTenantToUpdate(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[queries.NeedsNoTenant], *args: Any, **rest: Any,
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -387,8 +389,8 @@ class AddTenantToUpdate(Method, Generic[_Untenanted]):
         """Check the tenant."""
     @overload
     def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **rest: Any,
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -399,7 +401,7 @@ class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -414,7 +416,7 @@ class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -425,7 +427,7 @@ class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -440,7 +442,7 @@ class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -451,7 +453,7 @@ class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[queries.NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
     ) -> Never:
         """Check the tenant."""
     @overload
@@ -466,7 +468,7 @@ class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
     @overload
     def __call__(
         self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED, **rest: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
     ) -> Never:
         """For a computed value."""
 
@@ -483,22 +485,22 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def get_create_status(
@@ -506,8 +508,8 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def get_create_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     def restore(
@@ -520,21 +522,21 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def get_restore_status(
@@ -542,21 +544,21 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     def get_restore_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     def get_all(self, backend: dicts.Backend) -> list[BackupInfo]: ...
     @overload
     def get_all(
-        self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[BackupInfo]: ...
     @overload
     def cancel(self, backup_id: str, backend: dicts.Backend, **location: Unpack[ClosedBackupLocation]) -> None: ...
     @overload
     def cancel(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
     @overload
     def cancel_restore(
@@ -564,8 +566,8 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> None: ...
     @overload
     def cancel_restore(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
 
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
@@ -581,22 +583,22 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def create(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
-        include_users: Sequence[str] | str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
+        include_users: Sequence[str] | str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def get_create_status(
@@ -604,8 +606,8 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     async def get_create_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupCreateStatusResponse: ...
     @overload
     async def restore(
@@ -618,21 +620,21 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def restore(
         self, backup_id: str, backend: Computed, include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
-        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
+        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def get_restore_status(
@@ -640,14 +642,14 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     async def get_restore_status(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> responses.BackupRestoreStatusResponse: ...
     @overload
     async def get_all(self, backend: dicts.Backend) -> list[BackupInfo]: ...
     @overload
     async def get_all(
-        self, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[BackupInfo]: ...
     @overload
     async def cancel(
@@ -655,8 +657,8 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def cancel(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
     @overload
     async def cancel_restore(
@@ -664,8 +666,8 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def cancel_restore(
-        self, backup_id: str, backend: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
+        self, backup_id: str, backend: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
 
 class BatchAddDataObject(Method, Generic[_Result]):
@@ -690,15 +692,15 @@ class BatchAddDataObject(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        vector: VectorInput | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        vector: VectorInput | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -717,23 +719,23 @@ class BatchAddReference(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: Computed, tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        to_object_class_name: Computed, tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -796,8 +798,8 @@ class BatchImportObjects(Method, Generic[_KnownName]):
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """For a computed value."""
 
@@ -860,8 +862,8 @@ class AsyncBatchImportObjects(Method, Generic[_KnownName]):
     async def __call__(
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists = "replace", _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult:
         """For a computed value."""
 
@@ -993,8 +995,8 @@ class BatchDeleteObjects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, *, all: bool = False, exact: bool = False, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1013,8 +1015,8 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
         callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        objects_per_minute: float | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self: ...
     @overload
     def __call__(
@@ -1049,8 +1051,8 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
         callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        objects_per_minute: float | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self:
         """For a computed value."""
     add_data_object: BatchAddDataObject[str] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
@@ -1092,8 +1094,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
         callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        objects_per_minute: float | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self: ...
     @overload
     def __call__(
@@ -1128,8 +1130,8 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         connection_error_retries: int = ..., weaviate_error_retries: WeaviateErrorRetryConf | None = None,
         callback: Callback | None = ..., dynamic: bool | None = None, num_workers: int = 1, *,
         consistency_level: Computed, raise_on_error: bool = False, max_bytes: int = ...,
-        objects_per_minute: float | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        objects_per_minute: float | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Self:
         """For a computed value."""
     add_data_object: (
@@ -1168,13 +1170,13 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
-        self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, output: Output | str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: ClassName | None = None, *, output: Computed, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
 class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
@@ -1184,13 +1186,13 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
-        self, class_name: Computed, output: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, output: Output | str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
-        self, class_name: ClassName | None = None, *, output: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: ClassName | None = None, *, output: Computed, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
 class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
@@ -1206,32 +1208,32 @@ class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        consistency_level: Computed, tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1248,32 +1250,32 @@ class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
-        consistency_level: Computed, tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        consistency_level: Computed, tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1290,8 +1292,8 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
@@ -1299,16 +1301,17 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
-        to_class_names: BuiltNames[Computed] | Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        to_class_names: BuiltNames[Computed] | Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
@@ -1316,7 +1319,7 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1376,22 +1379,22 @@ class DataObjectCreate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1416,22 +1419,22 @@ class DataObjectUpdate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1457,22 +1460,22 @@ class DataObjectReplace(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | str | None = None, tenant: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -1503,14 +1506,14 @@ class DataObjectGetById(Method, Generic[_KnownName]):
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> A | None:
         """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1535,14 +1538,14 @@ class AsyncDataObjectGetById(Method, Generic[_KnownName]):
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> A | None:
         """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1582,7 +1585,7 @@ class DataObjectGet(Method, Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> A | None:
         """For a computed value."""
     @overload
@@ -1590,7 +1593,7 @@ class DataObjectGet(Method, Generic[_KnownName]):
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[A]:
         """For a computed value."""
     @overload
@@ -1598,7 +1601,7 @@ class DataObjectGet(Method, Generic[_KnownName]):
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1638,7 +1641,7 @@ class AsyncDataObjectGet(Method, Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> A | None:
         """For a computed value."""
     @overload
@@ -1646,7 +1649,7 @@ class AsyncDataObjectGet(Method, Generic[_KnownName]):
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[A]:
         """For a computed value."""
     @overload
@@ -1654,7 +1657,7 @@ class AsyncDataObjectGet(Method, Generic[_KnownName]):
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1726,7 +1729,7 @@ class DataObjectIterate(Method, Generic[_KnownName]):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> Iterator[A]:
         """For a computed value."""
     @overload
@@ -1734,7 +1737,7 @@ class DataObjectIterate(Method, Generic[_KnownName]):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1799,7 +1802,7 @@ class AsyncDataObjectIterate(Method, Generic[_KnownName]):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> AsyncIterator[A]:
         """For a computed value."""
     @overload
@@ -1807,7 +1810,7 @@ class AsyncDataObjectIterate(Method, Generic[_KnownName]):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1890,8 +1893,8 @@ class DataObjectExport(Method, Generic[_KnownName]):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Export[A]:
         """For a computed value."""
     @overload
@@ -1899,8 +1902,8 @@ class DataObjectExport(Method, Generic[_KnownName]):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -1975,8 +1978,8 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> AsyncExport[A]:
         """For a computed value."""
     @overload
@@ -1984,8 +1987,8 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: Computed, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> NoResult:
         """For a computed value."""
 
@@ -2001,14 +2004,15 @@ class DataObjectDelete(Method, Generic[_KnownName, _Result]):
         object raises `UnexpectedStatusCodeException`."""
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, uuid: UUID | Model, class_name: Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -2021,14 +2025,15 @@ class DataObjectExists(Method, Generic[_KnownName, _Result]):
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def __call__(
-        self, uuid: UUID | Model, class_name: Computed, consistency_level: ConsistencyLevel | str | None = None,
-        tenant: str | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, uuid: UUID | Model, class_name: Computed,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
-        tenant: str | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Result:
         """For a computed value."""
 
@@ -2062,8 +2067,8 @@ class CheckedDataObject(
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.Validation: ...
 
 class ReadyDataObject(
@@ -2119,8 +2124,8 @@ class AsyncCheckedDataObject(
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
-        uuid: UUID | None = None, vector: VectorInput | None = None, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
@@ -2315,12 +2320,12 @@ class CheckedProperty(Property, Generic[_KnownName]):
     @overload
     def create(
         self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def create(
-        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
 
 class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
@@ -2335,12 +2340,12 @@ class AsyncCheckedProperty(AsyncProperty, Generic[_KnownName]):
     @overload
     async def create(
         self, schema_class_name: Computed, schema_property: PropertySettings | AnyDict | str | PathLike[str], *,
-        _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def create(
-        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, schema_class_name: ClassName, schema_property: BuiltDict[Computed], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
 
 class CheckedSchema(Schema, Generic[_KnownName]):
@@ -2361,7 +2366,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def delete_class(self, class_name: _KnownName | type[Model]) -> None: ...
     @overload
     def delete_class(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
@@ -2371,13 +2376,13 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     ) -> None: ...
     @overload
     def update_config(
-        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def update_config(
-        self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: ClassName, config: BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def get(self, class_name: None = None) -> responses.Schema: ...
@@ -2385,7 +2390,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     def get(self, class_name: _KnownName | type[Model]) -> responses.Class: ...
     @overload
     def get(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.Class: ...
     @overload
     def get_class_shards(
@@ -2393,7 +2398,7 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     def get_class_shards(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     def update_class_shard(
@@ -2401,54 +2406,54 @@ class CheckedSchema(Schema, Generic[_KnownName]):
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, status: ShardStatus | str, shard_name: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     def update_class_shard(
-        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     def add_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     def add_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def remove_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant | str]) -> None: ...
     @overload
     def remove_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]: ...
     @overload
     def get_class_tenants(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[Tenant]: ...
     @overload
     def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None: ...
     @overload
     def get_class_tenant(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenant: Tenant | str, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Tenant | None: ...
     @overload
     def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool: ...
     @overload
     def tenant_exists(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenant: Tenant | str, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> bool: ...
     @overload
     def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None: ...
     @overload
     def update_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> None: ...
 
 class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
@@ -2469,7 +2474,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def delete_class(self, class_name: _KnownName | type[Model]) -> None: ...
     @overload
     async def delete_class(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def update_config(self, class_name: _KnownName | type[Model], config: dicts.StoredDefinition) -> None: ...
@@ -2479,13 +2484,13 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def update_config(
-        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, config: ClassSettings | Mapping[str, Any], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def update_config(
-        self, class_name: ClassName, config: BuiltDict[Computed], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: ClassName, config: BuiltDict[Computed], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def get(self, class_name: None = None) -> responses.Schema: ...
@@ -2493,7 +2498,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     async def get(self, class_name: _KnownName | type[Model]) -> responses.Class: ...
     @overload
     async def get(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.Class: ...
     @overload
     async def get_class_shards(
@@ -2501,7 +2506,7 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def get_class_shards(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.ShardStatusGetResponse]: ...
     @overload
     async def update_class_shard(
@@ -2509,13 +2514,13 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(
-        self, class_name: Computed, status: str, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, status: ShardStatus | str, shard_name: str | None = None, *,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def update_class_shard(
-        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _: Computed = COMPUTED,
-        __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: ClassName, status: Computed, shard_name: str | None = None, *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> JsonObject | list[JsonObject]: ...
     @overload
     async def add_class_tenants(
@@ -2523,8 +2528,8 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def add_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def remove_class_tenants(
@@ -2532,35 +2537,35 @@ class AsyncCheckedSchema(AsyncSchema, Generic[_KnownName]):
     ) -> None: ...
     @overload
     async def remove_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant | str], *, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> None: ...
     @overload
     async def get_class_tenants(self, class_name: _KnownName | type[Model]) -> list[Tenant]: ...
     @overload
     async def get_class_tenants(
-        self, class_name: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED,
+        self, class_name: Computed, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> list[Tenant]: ...
     @overload
     async def get_class_tenant(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> Tenant | None: ...
     @overload
     async def get_class_tenant(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenant: Tenant | str, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> Tenant | None: ...
     @overload
     async def tenant_exists(self, class_name: _KnownName | type[Model], tenant: Tenant | str) -> bool: ...
     @overload
     async def tenant_exists(
-        self, class_name: Computed, tenant: Tenant | str, *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenant: Tenant | str, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> bool: ...
     @overload
     async def update_class_tenants(self, class_name: _KnownName | type[Model], tenants: Sequence[Tenant]) -> None: ...
     @overload
     async def update_class_tenants(
-        self, class_name: Computed, tenants: Sequence[Tenant], *, _: Computed = COMPUTED, __: Computed = COMPUTED,
-        ___: Computed = COMPUTED,
+        self, class_name: Computed, tenants: Sequence[Tenant], *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED,
     ) -> None: ...
 
 class CheckedClient(Client[RestT_co]):

@@ -1,0 +1,40 @@
+"""The check for a forgotten tenant, for modules with and without a stub.
+
+A multi-tenant class overrides `TypedClass.__tenant__`, so it doesn't fit `NeedsNoTenant`. The type argument of
+`DataObject`, `Reference` and `Batch` says which classes their methods take without `tenant=`:
+
+* `NeedsNoTenant` on a `TypedClient`. It has further overloads, with `self: DataObject[NeedsNoTenant]`, which take any
+  class and require the tenant.
+* `TypedClass`, the default, on every other client. Checkers drop those overloads there.
+
+A parameter can't be both `type[A]` and of that type argument. So where a call needs its class as a variable, a
+`TypedClient` has an overload for `Untenanted`, and the other clients have one with `self: DataObject[MultiTenant]`.
+
+The order of overloads matters. If a method is passed on, as to `asyncio.to_thread`, mypy takes the first whose keywords
+fit, so one that requires the tenant comes first. Of those that fit equally well, pyright reports the last.
+"""
+
+# ruff: noqa: PYI001
+
+from typing import Protocol
+
+from typing_extensions import TypeVar
+
+from weaviate.types import TypedClass
+
+# If a protocol has no parameter, mypy lists all overloads for an object that doesn't fit it.
+_None_co = TypeVar("_None_co", covariant=True, default=None)
+
+class NeedsNoTenant(Protocol[_None_co]):
+    """Not known to be multi-tenant. Other classes need `tenant=`, or `client.with_options(tenant=...)`."""
+
+    @classmethod
+    def __tenant__(cls) -> _None_co: ...
+    def __object__(self) -> None: ...
+
+class MultiTenant(TypedClass):
+    @classmethod
+    def __tenant__(cls) -> str: ...  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+
+# With the class as the argument of a protocol, mypy would turn a `type[M]` into `Model`.
+Untenanted = TypeVar("Untenanted", bound=NeedsNoTenant)
