@@ -17,17 +17,18 @@ from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
 
-COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168", "0.7.0": "1ee997f2"}
+COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168", "0.7.0": "1ee997f2", "0.8.0": "d6c31c67"}
 PROGRAM = """
 import sys
 from itertools import count
 from tests.unit.migration import test_interruptions as old
 
 assert old.weaviate.__version__ == sys.argv[1]
-transport = old.LocalTransport
+scenes = sys.modules[old.Scene.__module__]
+transport = scenes.LocalTransport
 for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]:
     for number in count(1, int(sys.argv[2])):
-        old.LocalTransport = lambda: transport(f"{way},{tenant},{number:02}.db")
+        scenes.LocalTransport = lambda: transport(f"{way},{tenant},{number:02}.db")
         scene = old.Scene(way, tenant or None)
         old.crash_from(scene, number)
         with scene.lock:
@@ -39,7 +40,8 @@ for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("
 
 def run_release(folder, version, program, *arguments):
     """Run a program with the code of a release, in a folder."""
-    command = ["git", "archive", "--format=zip", COMMITS[version], "weaviate", "generated", "tests/unit/migration"]
+    paths = ["weaviate", "generated", "tests", ":!tests/releases"]
+    command = ["git", "archive", "--format=zip", COMMITS[version], *paths]
     archive = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, check=False)
     if archive.returncode:
         pytest.skip(f"this clone lacks the commit of version {version}")
@@ -72,6 +74,11 @@ def of_0_7_0(tmp_path_factory):
     return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.7.0", 1)
 
 
+@pytest.fixture(scope="module")
+def of_0_8_0(tmp_path_factory):
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.8.0", 1)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -81,7 +88,9 @@ def objects(client, name="Article", tenant=None):
     return {item["id"]: (item["properties"], item.get("vector")) for item in items}
 
 
-@pytest.mark.parametrize(("fixture", "least"), [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50)])
+@pytest.mark.parametrize(
+    ("fixture", "least"), [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50)]
+)
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
     files = sorted(request.getfixturevalue(fixture).glob("*.db"))
     assert len(files) > least

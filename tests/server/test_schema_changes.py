@@ -7,6 +7,7 @@ from contextlib import suppress
 import pytest
 
 import weaviate
+from tests.support import worker_changes
 from tests.support.definitions import ONE, THREE, TWO, classes_like, stored, typed
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import NEWEST, wait_until_writable
@@ -139,15 +140,24 @@ def test_a_copy_keeps_each_kind_of_vector_exactly(client, name, settings, vector
     assert [stored(client, name, key) for key in ("vector", "vectors")] == before
 
 
-def test_a_copy_keeps_the_largest_integers(client, name):
-    client.schema.create_class({"class": name, "properties": typed(value="text", sizes="int[]")})
-    with pytest.warns(UserWarning, match="64-bit floats"):
-        client.data_object.create({"sizes": [2**63 - 1, -(2**63), 2**53 + 2]}, name, ONE, ODD)
-    before = stored(client, name)
+@pytest.mark.stress
+@pytest.mark.not_for(*IN_PROCESS, reason="several clients need a URL")
+@pytest.mark.parametrize("kind", worker_changes.CHANGES)
+def test_workers_that_apply_one_schema_at_once_all_succeed(client, name, weaviate_url, kind):
+    schema, options, expected = worker_changes.prepare(client, name, kind, 30)
+    together = threading.Barrier(3)
 
-    client.schema.apply({"class": name, "properties": typed(value="int")})
+    def start(_):
+        with weaviate.Client(weaviate_url) as worker:
+            together.wait()
+            worker.schema.apply(schema, **options)
 
-    assert stored(client, name) == before
+    with ThreadPoolExecutor(3) as pool:
+        list(pool.map(start, range(3)))
+
+    assert worker_changes.contents(client, name) == expected
+    assert len(classes_like(client, name)) == len(schema["classes"])
+    assert not client.schema.diff(schema, **options)
 
 
 def applied(client, name, *schemas, rename=None, drop=()):

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 # Servers have these stored, and weaviate-codegen reads them too.
 _ALIAS, _COPY = "schema-apply-alias:", "schema-apply-copy:"
 
-# The description of the class that holds a checkpoint, and the uuid of its only object.
+# The description of the class that holds a checkpoint, and the uuid of the checkpoint in it.
 CHECKPOINT_MARK = "The state of an unfinished `weaviate schema apply`. Run it again to finish."
 CHECKPOINT_UUID = "00000000-0000-4000-8000-000000000001"
 

@@ -205,6 +205,10 @@ class Inventory:
         """Return the class that the alias `name` points to, or `name` itself if it is not an alias."""
         return self.aliases.get(name, name)
 
+    def find(self, name: str) -> JsonObject | None:
+        """Return the definition of the class that a name or an alias leads to, or None."""
+        return self.classes.get(self.resolve(name))
+
 
 def read_meta() -> Flow[JsonObject]:
     """Return the server's version and modules."""

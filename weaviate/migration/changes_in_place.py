@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
@@ -16,35 +17,81 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import marks_of, with_marks
 from weaviate._server import schema_calls
-from weaviate._server.catalog import send_when_loaded
+from weaviate._server.catalog import find_class, send_when_loaded
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import gate
 from weaviate.migration.class_comparison import NEW_VECTOR, compare_class
 from weaviate.migration.shard_states import compressions
 from weaviate.migration.wanted_schema import WantedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Callable, Iterator, Mapping
 
     from weaviate._server.schema_calls import IndexName
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 
+# Several processes may apply a schema at the same time, such as the workers of one application.
+
+
+def despite_other_runs(name: str, change: Callable[[], Flow[str | None]]) -> Flow[str | None]:
+    """Run the idempotent flow `change()`. Run it again if the server rejects it, and the class has changed meanwhile.
+
+    The flow reports a rejection by raising it, or by returning its description.
+    """
+    while True:
+        before = yield from find_class(name)
+        try:
+            rejection = yield from change()
+        except UnexpectedStatusCodeException as error:
+            if error.status_code in {401, 403} or (yield from find_class(name)) == before:
+                raise
+        else:
+            if rejection is None or (yield from find_class(name)) == before:
+                return rejection
+
+
+def check_no_conflict(wanted: WantedClass, before: JsonObject | None, now: JsonObject | None) -> None:
+    """Raise `MigrationError` if applying `wanted` would undo a change that another program has made since `before`."""
+    if now is None or now == before:
+        return
+    kinds = {"type", "value"} if before is None else {"missing property", "missing vector", "type", "value"}
+    known = () if before is None else compare_class(wanted, before, ()).mismatches
+    found = compare_class(wanted, now, ()).mismatches
+    if conflicts := [each.text for each in found if each.kind in kinds and each not in known]:
+        raise MigrationError(
+            f"another program has just changed {wanted.name} in a different way ({'; '.join(conflicts)}): give all "
+            "programs the same schema, then apply it again"
+        )
+
+
 # Create classes, and change them through the server's schema endpoints.
 
 
-def create_without_references(wanted: JsonObject) -> Flow[None]:
-    """Create a class without its cross-reference properties, whose target classes may not exist yet."""
+def create_without_references(wanted: JsonObject) -> Flow[bool]:
+    """Create a class without its cross-reference properties, whose target classes may not exist yet.
+
+    Returns False if another program has just created the class.
+    """
+    name = wanted["class"]
     unset = [key for key in VECTOR_KEYS if not wanted.get(key)]  # to servers, even `{}` asks for an unnamed vector
     definition = without_properties(omit(wanted, "vectorConfig", *unset), reference_targets(wanted))
     if vectors := section(wanted, "vectorConfig"):
         definition["vectorConfig"] = {name: NEW_VECTOR | vector for name, vector in vectors.items()}
-    yield from schema_calls.create_class(definition)
-    yield from schema_calls.add_vectors(wanted["class"], definition)
+    is_created = True
+    try:
+        yield from schema_calls.create_class(definition)
+    except (MigrationError, UnexpectedStatusCodeException) as error:  # the class may also have used up the limit
+        if getattr(error, "status_code", None) in {401, 403} or not (stored := (yield from find_class(name))):
+            raise
+        check_no_conflict(WantedClass(definition, {}), None, stored)
+        is_created = False
+    yield from despite_other_runs(name, partial(schema_calls.add_vectors, name, definition))
+    return is_created
 
 
 def change_by_calls(wanted: JsonObject, version: tuple[int, ...]) -> Flow[None]:
@@ -75,7 +122,8 @@ def check_settings(wanted: JsonObject, name: str, version: tuple[int, ...]) -> F
     stored = yield from schema_calls.read_class(name)
     if left := compare_class(expected, stored, version).taking("call", "copy"):
         raise MigrationError(
-            f"{wanted['class']}: the server does not {'; '.join(left)}. Remove that setting from the wanted schema"
+            f"{wanted['class']}: the server does not {'; '.join(left)}. Remove that setting from the wanted schema, "
+            "unless another program is applying a different schema"
         )
 
 
@@ -208,9 +256,13 @@ def _build_index(name: str, key: str, index: IndexName, body: JsonObject, result
     description of the index if the server rejects the request. Raises `MigrationError` if the build fails or stalls.
     """
     title = f"the {index} index of {name}.{key}"
-    response = yield from send_when_loaded(
-        name, operations.schema_objects_index_upsert.build(name, key, index, body=body)
-    )
+    request = operations.schema_objects_index_upsert.build(name, key, index, body=body)
+    response = yield from send_when_loaded(name, request)
+    for _ in range(_IDLE_POLLS):
+        if response.status_code != 409:  # else another task for this property has just begun, or is about to end
+            break
+        yield Pause(_POLL_SECONDS)
+        response = yield request
     if response.status_code in _REJECTION_STATUSES:
         return f"{title} ({response.status_code} {response.text.strip()})"
     task = decode_object(response, f"Build {title}").get("taskId")

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Literal
-from uuid import uuid4
 
 import orjson
 
@@ -26,6 +25,7 @@ from weaviate._server import schema_calls
 from weaviate._server.catalog import send_when_loaded
 from weaviate._server.error_texts import is_name_taken, is_uuid_taken
 from weaviate.connect import operations
+from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect_success
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.migration.object_access import ObjectAccess
@@ -53,7 +53,7 @@ FORMAT = 2
 
 
 class TakenOverError(MigrationError):
-    """Another run has taken over this migration, so this run must stop."""
+    """Another run has come first or taken over, so this run must stop, wait for it, and plan again."""
 
 
 class IncompleteError(MigrationError):
@@ -176,7 +176,7 @@ def read_checkpoint(name: str, inventory: Inventory) -> Flow[Checkpoint | None]:
         return None
     if (yield from schema_calls.is_half_created(checkpoint_class(name), inventory)):
         return None
-    stored = yield from _read(checkpoint_class(name))
+    stored = yield from read_record(name)
     return None if stored is None else _decoded(stored["properties"]["state"])
 
 
@@ -231,35 +231,28 @@ def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
 class CheckpointKeeper:
     """Reads and writes the checkpoint of one class for one run.
 
-    The run that started last owns the checkpoint. An earlier run raises `TakenOverError` at its next check.
+    The run that last wrote its name, `owner`, into the checkpoint owns it. Any other run raises `TakenOverError` at its
+    next check. The server has no conditional writes, so a run that may have rivals writes its name, waits for
+    `election_seconds`, and then reads who has won.
     """
 
-    def __init__(self, name: str, state: Checkpoint) -> None:
+    def __init__(self, name: str, state: Checkpoint, owner: str, election_seconds: float) -> None:
         self.name = name
         self.state = state
-        self._class_name = checkpoint_class(name)
-        self._owner = f"run {uuid4().hex}"
+        self._owner = owner
+        self._election_seconds = election_seconds
 
-    def create(self, *, has_class: bool) -> Flow[None]:
-        """Store the first checkpoint. Creates the checkpoint class too, unless `has_class` says that it exists."""
-        name = self._class_name
-        text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
-        properties = [{"name": "owner", **text}, {"name": "state", **text}]
-        body = {
-            "class": name,
-            "id": CHECKPOINT_UUID,
-            "properties": {"owner": self._owner, "state": _encoded(self.state)},
-        }
-        try:
-            if not has_class:
-                yield from schema_calls.create_class(
-                    {"class": name, "description": CHECKPOINT_MARK, "vectorizer": "none", "properties": properties}
-                )
-            expect_success((yield operations.objects_create.build(body=body)), f"Write the state to {name}")
-        except UnexpectedStatusCodeException as error:
-            if is_name_taken(str(error)) or is_uuid_taken(str(error), CHECKPOINT_UUID):
-                raise TakenOverError(f"another run has just begun to change {self.name}: let it finish") from error
-            raise
+    def create(self, *, may_have_rivals: bool) -> Flow[None]:
+        """Store the first checkpoint. A run has no rivals if it has created the checkpoint class itself."""
+        name = checkpoint_class(self.name)
+        properties = {"owner": self._owner, "state": _encoded(self.state)}
+        body = {"class": name, "id": CHECKPOINT_UUID, "properties": properties}
+        response = yield operations.objects_create.build(body=body)
+        if not is_uuid_taken(response.text, CHECKPOINT_UUID):
+            expect_success(response, f"Write the state to {name}")
+        if may_have_rivals:
+            yield Pause(self._election_seconds)
+        yield from self.check()
 
     def take_over(self, upgrade: Callable[[Checkpoint, int], Checkpoint]) -> Flow[None]:
         """Make this run the owner of an existing checkpoint.
@@ -267,13 +260,14 @@ class CheckpointKeeper:
         The state is then read again, because the previous owner may have changed it since the plan was made.
         `upgrade` gets the stored state and the time of its last write. Its result is stored with the new owner.
         """
-        stored = yield from _read(self._class_name)
+        stored = yield from read_record(self.name)
         update = {"owner": self._owner}
         if stored:
             found = _decoded(stored["properties"]["state"])
             if (upgraded := upgrade(found, stored["lastUpdateTimeUnix"])) != found:
                 update["state"] = _encoded(upgraded)
-        yield from self._write(update)
+        yield from write_record(self.name, update)
+        yield Pause(self._election_seconds)
         properties = yield from self.check()
         state = _decoded(properties["state"])
         if state.order != self.state.order:
@@ -282,7 +276,7 @@ class CheckpointKeeper:
 
     def check(self) -> Flow[JsonObject]:
         """Raise `TakenOverError` unless this run owns the checkpoint. Return its stored properties."""
-        stored = yield from _read(self._class_name)
+        stored = yield from read_record(self.name)
         if stored is None or stored["properties"]["owner"] != self._owner:
             raise TakenOverError(f"another run has taken over the migration of {self.state.order.name}: let it finish")
         return section(stored, "properties")
@@ -291,17 +285,39 @@ class CheckpointKeeper:
         """Check that this run is still the owner, then change fields of the checkpoint and store it."""
         yield from self.check()
         self.state = replace(self.state, **changes)
-        yield from self._write({"state": _encoded(self.state)})
+        yield from write_record(self.name, {"state": _encoded(self.state)})
 
-    def _write(self, properties: JsonObject) -> Flow[None]:
-        name = self._class_name
-        body = {"class": name, "properties": properties}
-        response = yield from send_when_loaded(
-            name, operations.objects_class_patch.build(name, CHECKPOINT_UUID, body=body)
-        )
-        if response.status_code == 404:
-            raise TakenOverError(f"another run has finished the migration of {self.name}: apply the schema again")
-        expect_success(response, f"Write the state to {name}")
+
+def create_checkpoint_class(name: str) -> Flow[None]:
+    """Create the checkpoint class for the class `name`. Of several runs, all but one get `TakenOverError`."""
+    text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
+    properties = [{"name": "owner", **text}, {"name": "state", **text}]
+    definition = {"description": CHECKPOINT_MARK, "vectorizer": "none", "properties": properties}
+    try:
+        yield from schema_calls.create_class({"class": checkpoint_class(name), **definition})
+    except UnexpectedStatusCodeException as error:
+        if is_name_taken(str(error)):
+            raise TakenOverError(f"another run has just begun to change {name}: let it finish") from error
+        raise
+
+
+def read_record(name: str, uuid: str = CHECKPOINT_UUID) -> Flow[JsonObject | None]:
+    """Return an object of the checkpoint class for the class `name`, or None if it does not exist."""
+    class_name = checkpoint_class(name)
+    response = yield from send_when_loaded(class_name, operations.objects_class_get.build(class_name, uuid))
+    return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")
+
+
+def write_record(name: str, properties: JsonObject, uuid: str = CHECKPOINT_UUID) -> Flow[None]:
+    """Update an object of the checkpoint class for the class `name`. That never lets auto-schema create the class."""
+    class_name = checkpoint_class(name)
+    body = {"class": class_name, "properties": properties}
+    response = yield from send_when_loaded(
+        class_name, operations.objects_class_patch.build(class_name, uuid, body=body)
+    )
+    if response.status_code == 404:
+        raise TakenOverError(f"another run has finished the migration of {name}: apply the schema again")
+    expect_success(response, f"Write the state to {class_name}")
 
 
 def has_own_identity(state: Checkpoint) -> bool:
@@ -322,8 +338,3 @@ def _decoded(text: str) -> Checkpoint:
     if fields["format"] > FORMAT:
         raise MigrationError(f"a newer version of this client began a migration (format {fields['format']}): use that")
     return Checkpoint(CopyOrder(**fields.pop("order")), **fields)
-
-
-def _read(class_name: str) -> Flow[JsonObject | None]:
-    response = yield from send_when_loaded(class_name, operations.objects_class_get.build(class_name, CHECKPOINT_UUID))
-    return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")

@@ -2,32 +2,25 @@
 
 from __future__ import annotations
 
-import os
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
-from itertools import count
-from pathlib import Path
-from typing import TYPE_CHECKING
-
-import orjson
+from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._compat.old_checkpoints import take_over_and_upgrade
-from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, referred_classes, section
-from weaviate._core.marks import under_alias
-from weaviate._core.objects import as_row, vectors_of
+from weaviate._core.definitions import has_tenants, referred_classes
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import Patience
-from weaviate.connect.flow import blocking
-from weaviate.data.blank_texts import forget_class, remember_created
-from weaviate.exceptions import MigrationError, WeaviateBaseError
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.migration import gate
 from weaviate.migration.changes_in_place import (
     change_by_calls,
     change_indexes,
+    check_no_conflict,
     check_settings,
     create_without_references,
+    despite_other_runs,
 )
 from weaviate.migration.checkpoints import (
     SERVER_ERRORS,
@@ -35,21 +28,24 @@ from weaviate.migration.checkpoints import (
     CheckpointKeeper,
     TakenOverError,
     checkpoint_class,
+    create_checkpoint_class,
     has_checkpoint_class,
 )
+from weaviate.migration.class_backup import write_backup
 from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.class_replacement import ClassReplacement
+from weaviate.migration.evidence import changed_since_plan
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
-from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.object_transfer import ObjectTransfer
 from weaviate.migration.planning import read_plan, under_aliases
+from weaviate.migration.run_lease import RunLease
 from weaviate.migration.run_outcome import RunOutcome
 from weaviate.migration.shard_states import ReplicaError
 from weaviate.types import printable
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
@@ -57,7 +53,8 @@ if TYPE_CHECKING:
     from weaviate.migration.checkpoints import CopyOrder
     from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.types import JsonObject
+
+T = TypeVar("T")
 
 
 def apply_schema(
@@ -69,7 +66,7 @@ def apply_schema(
     """
     outcome = RunOutcome()
     try:
-        return (yield from _plan_and_apply(connection, classes, options, outcome))
+        return (yield from _Run(connection, options, outcome).apply(classes))
     except GeneratorExit:
         raise
     except BaseException as error:
@@ -84,52 +81,103 @@ def apply_schema(
         raise
 
 
-def _plan_and_apply(
-    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, outcome: RunOutcome
-) -> Steps[MigrationPlan]:
-    """Make one plan and carry it out. If the classes have to be planned again, this function calls itself."""
-    patience = Patience(connection, "the schema change")
-    inventory = yield from connection.steps(patience.retry_flow(read_inventory))
-    classes = under_aliases(classes, inventory)
-    try:
-        plan = yield from connection.steps(patience.retry_any_error(partial(read_plan, connection, classes, options)))
-    except SERVER_ERRORS as error:
-        unfinished = ", ".join(each.name for each in classes if has_checkpoint_class(each.name, inventory))
-        if unfinished and not outcome.has_begun:
-            error.add_note(
-                f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
-                "until the schema is applied again."
-            )
-        raise
-    if plan.obstacles:
-        start = "the rest can't be applied" if outcome.has_begun else "nothing was changed"
-        raise MigrationError(f"{start}. {'. '.join(plan.obstacles)}")
-    if options.confirm is None:
-        check_unasked(plan)
-    elif plan and not options.confirm(plan):
-        raise MigrationError("the plan was not confirmed, so it was not applied")
-    _announce(plan, options)
-    if not plan:
-        return plan
-    inventory = yield from connection.steps(patience.retry_flow(read_inventory))
-    plans = [each for each in plan.classes if each]
-    outcome.begin(plans, classes, inventory)
-    again = yield from _Execution(connection, patience, classes, options, inventory, outcome).run(plans)
-    _remember_changes(connection, plans, classes, inventory)
-    if again is None:
-        return plan
-    next_plan = yield from _plan_and_apply(connection, again, options, outcome)
-    return next_plan or plan
+class _Run:
+    """One call of `schema.apply`. It makes a new plan whenever another run or the server outdates the last one."""
 
+    def __init__(self, connection: BaseConnection, options: ApplyOptions, outcome: RunOutcome) -> None:
+        self.connection = connection
+        self.options = options
+        self.outcome = outcome
+        self.patience = Patience(connection, "the schema change")
+        self.lease = RunLease(connection)
 
-def _remember_changes(
-    connection: BaseConnection, plans: Sequence[ClassPlan], classes: Sequence[WantedClass], before: Inventory
-) -> None:
-    """Update the classes that warnings know. The wanted definition is complete only for a class that is new."""
-    for plan in plans:
-        forget_class(connection, plan.name)
-    created = [each.definition for each in classes if before.resolve(each.name) not in before.classes]
-    remember_created(connection, created)
+    def apply(self, classes: Sequence[WantedClass]) -> Steps[MigrationPlan]:
+        """Wait for other runs, make the changes that they have left, and return the plan of these changes."""
+        steps = self.connection.steps
+        first = inventory = yield from steps(self.patience.retry_flow(read_inventory))
+        classes = under_aliases(classes, inventory)
+        while True:
+            plan, inventory = yield from steps(self._plan(classes, first, inventory))
+            try:
+                return (yield from self._carry_out(plan, classes, inventory))
+            except TakenOverError:
+                planned_for = inventory
+                inventory = yield from steps(self.patience.retry_flow(read_inventory))
+                can_go_on = partial(self._can_go_on, plan, planned_for, inventory)
+                if not (yield from steps(self.patience.retry_any_error(can_go_on))):
+                    raise
+
+    def _plan(
+        self, classes: Sequence[WantedClass], first: Inventory, inventory: Inventory
+    ) -> Flow[tuple[MigrationPlan, Inventory]]:
+        try:
+            return (yield from self.patience.retry_any_error(partial(self._plan_alone, classes, first, inventory)))
+        except SERVER_ERRORS as error:
+            unfinished = ", ".join(each.name for each in classes if has_checkpoint_class(each.name, inventory))
+            if unfinished and not self.outcome.has_begun:
+                error.add_note(
+                    f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or "
+                    "incomplete until the schema is applied again."
+                )
+            raise
+
+    def _plan_alone(
+        self, classes: Sequence[WantedClass], first: Inventory, inventory: Inventory
+    ) -> Flow[tuple[MigrationPlan, Inventory]]:
+        """Return a plan that no other run has disturbed, and the classes for which it holds.
+
+        `first` has the classes at the start of the call, and `inventory` is the latest that was read.
+        """
+        while True:
+            before = yield from self.lease.wait_for_others([each.name for each in classes], inventory)
+            plan = yield from read_plan(self.connection, classes, self.options)
+            if not plan:
+                return plan, before
+            inventory = yield from read_inventory(before.version)
+            if (yield from self._is_current(plan, before, inventory)):
+                for each in classes:
+                    check_no_conflict(each, first.find(each.name), inventory.find(each.name))
+                return plan, inventory
+
+    def _is_current(self, plan: MigrationPlan, before: Inventory, now: Inventory) -> Flow[bool]:
+        """Return True if the classes of a plan have stayed the same, and no other run has begun to copy them."""
+        for name in (each.name for each in plan.classes if each):
+            has_changed = any(before.find(each) != now.find(each) for each in (name, checkpoint_class(name)))
+            if has_changed or (yield from self.lease.is_taken(name, now)):
+                return False
+        return True
+
+    def _can_go_on(self, plan: MigrationPlan, before: Inventory, now: Inventory) -> Flow[bool]:
+        """Return True if the run that came in between has ended or can be waited for, so that a new plan may work."""
+        unfinished = [each.name for each in plan.classes if has_checkpoint_class(each.name, now)]
+        for name in unfinished:
+            if (yield from self.lease.can_wait(name, now)):
+                return True
+        return not unfinished and now != before
+
+    def _carry_out(
+        self, plan: MigrationPlan, classes: Sequence[WantedClass], inventory: Inventory
+    ) -> Steps[MigrationPlan]:
+        options = self.options
+        if plan.obstacles:
+            start = "the rest can't be applied" if self.outcome.has_begun else "nothing was changed"
+            raise MigrationError(f"{start}. {'. '.join(plan.obstacles)}")
+        if options.confirm is None:
+            check_unasked(plan)
+        elif plan and not options.confirm(plan):
+            raise MigrationError("the plan was not confirmed, so it was not applied")
+        _announce(plan, options)
+        if not plan:
+            return plan
+        plans = [each for each in plan.classes if each]
+        self.outcome.begin(plans, classes, inventory)
+        work = _Execution(self, classes, inventory).run(plans)
+        has_checkpoints = any(each.order or each.interrupted for each in plans)
+        again = yield from self.lease.kept_during(work) if has_checkpoints else work
+        if again is None:
+            return plan
+        next_plan = yield from self.apply(again)
+        return next_plan or plan
 
 
 def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:
@@ -146,23 +194,17 @@ def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:
 class _Execution:
     """Carries out a migration plan once, and holds the state of that run."""
 
-    def __init__(
-        self,
-        connection: BaseConnection,
-        patience: Patience,
-        classes: Sequence[WantedClass],
-        options: ApplyOptions,
-        inventory: Inventory,
-        outcome: RunOutcome,
-    ) -> None:
-        self._outcome = outcome
-        self._connection = connection
-        self._patience = patience
+    def __init__(self, run: _Run, classes: Sequence[WantedClass], inventory: Inventory) -> None:
+        self._outcome = run.outcome
+        self._connection = run.connection
+        self._patience = run.patience
+        self._lease = run.lease
+        self._options = run.options
         self._wanted = {each.name: each for each in classes}
-        self._options = options
         self._inventory = inventory
         self._version = inventory.version
         self._unfinished: dict[str, ClassReplacement] = {}
+        self._created: set[str] = set()
 
     def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
         """Carry out the plans. Return None when done, or the wanted classes if they have to be planned again.
@@ -193,8 +235,8 @@ class _Execution:
         if any(plan.order and plan.order.request != self._wanted[plan.name].digest for plan in switched):
             return list(self._wanted.values())
         copied = [plan for plan in plans if plan.order and not plan.is_switched]
-        for order in filter(None, (plan.order for plan in copied)):
-            yield from patience.retry_any_error(partial(try_conversion, order))
+        for plan in copied:
+            yield from patience.retry_any_error(partial(self._try_conversion, plan))
         if self._options.switch:
             rejected = yield from self._change_indexes(plans)
             if rejected:
@@ -254,31 +296,80 @@ class _Execution:
 
     def _take_over(self, plan: ClassPlan) -> Flow[None]:
         """Take over the interrupted migration of a class, if there is one, and either resume or discard its copy."""
+        yield from self._check_free(plan.name, self._inventory)
         if plan.interrupted is None:
             if plan.order is None:
                 yield from gate.delete_empty_checkpoint(plan.name, self._inventory)
             return
-        keeper = CheckpointKeeper(plan.name, plan.interrupted)
+        keeper = self._keeper(plan, plan.interrupted)
         yield from take_over_and_upgrade(keeper, self._version)
+        yield from self._lease.hold(plan.name)
         if plan.is_continued:
             yield from keeper.save(order=plan.order)
             self._unfinished[plan.name] = self._replacement(plan, keeper)
         else:
             yield from self._replacement(plan, keeper).discard()
 
+    def _try_conversion(self, plan: ClassPlan) -> Flow[None]:
+        assert plan.order is not None
+        conversion = try_conversion(plan.order)
+        return conversion if plan.name in self._unfinished else self._without_lease(plan.name, plan.order, conversion)
+
+    def _without_lease(self, name: str, order: CopyOrder, read_source: Flow[T]) -> Flow[T]:
+        """Run a flow that reads the source. Raise `TakenOverError` if it fails because another run replaces that."""
+        try:
+            return (yield from read_source)
+        except (MigrationError, UnexpectedStatusCodeException):
+            yield from self._check_plan(name, order)
+            raise
+
     def _begin(self, plan: ClassPlan) -> Flow[None]:
         """Check that the plan for a class is still valid, and store its first checkpoint."""
         order = plan.order
-        inventory = yield from read_inventory(self._version)
         assert order is not None
-        if order.copy in inventory.classes or inventory.resolve(order.name) != order.source:
-            raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")
-        shards = {} if has_tenants(order.definition) else (yield from schema_calls.read_shards(order.source))
-        keeper = CheckpointKeeper(plan.name, Checkpoint(order, shards))
+        inventory = yield from self._check_plan(plan.name, order)
+        shards: dict[str, str] = {}
+        if not has_tenants(order.definition):
+            shards = yield from self._without_lease(plan.name, order, schema_calls.read_shards(order.source))
         name = checkpoint_class(plan.name)
         has_class = name in inventory.classes and not (yield from gate.delete_if_half_created(name, inventory))
-        yield from keeper.create(has_class=has_class)
+        if not has_class:
+            yield from create_checkpoint_class(plan.name)
+            inventory = yield from read_inventory(self._version)
+            if _is_outdated(order, inventory):  # another run has come and gone since the check
+                yield from gate.delete_empty_checkpoint(plan.name, inventory)
+                raise TakenOverError(f"another run has just changed {plan.name}: apply the schema again")
+        keeper = self._keeper(plan, Checkpoint(order, shards))
+        yield from keeper.create(may_have_rivals=has_class)
+        yield from self._lease.hold(plan.name)
         self._unfinished[plan.name] = self._replacement(plan, keeper)
+
+    def _check_plan(self, name: str, order: CopyOrder) -> Flow[Inventory]:
+        """Raise `TakenOverError` unless the copy of a class can begin as planned. Return the server's classes."""
+        inventory = yield from read_inventory(self._version)
+        yield from self._check_free(name, inventory)
+        if _is_outdated(order, inventory):
+            kind = MigrationError if inventory == self._inventory else TakenOverError
+            raise kind(f"the classes have changed since the plan for {name}: apply the schema again")
+        return inventory
+
+    def _check_free(self, name: str, inventory: Inventory) -> Flow[None]:
+        if (yield from self._lease.is_taken(name, inventory)):
+            raise TakenOverError(f"another run has just begun to change {name}: let it finish")
+
+    def _keeper(self, plan: ClassPlan, state: Checkpoint) -> CheckpointKeeper:
+        return CheckpointKeeper(plan.name, state, self._lease.owner, self._lease.election_seconds(plan.round_trip))
+
+    def _change_in_place(self, plan: ClassPlan, change: Callable[[], Flow[str | None]]) -> Flow[str | None]:
+        """Run the flow `change()`. Another program may make the same change meanwhile, but not a different one."""
+
+        def checked_change() -> Flow[str | None]:
+            if plan.order is None and plan.name not in self._created:
+                stored = yield from schema_calls.read_class(plan.name)
+                check_no_conflict(self._wanted[plan.name], self._inventory.classes.get(plan.stored_as), stored)
+            return (yield from change())
+
+        return despite_other_runs(plan.name, checked_change)
 
     def _replacement(self, plan: ClassPlan, keeper: CheckpointKeeper) -> ClassReplacement:
         return ClassReplacement(self._connection, self._patience, keeper, self._version, self._options, plan)
@@ -293,7 +384,9 @@ class _Execution:
             is_kept = plan.order is None and plan.stored_as in self._inventory.classes
             change = partial(change_indexes, plan.stored_as, wanted.definition)
             if is_kept:
-                rejected_index = yield from self._patience.retry_flow(change, plan.stored_as)
+                rejected_index = yield from self._patience.retry_flow(
+                    partial(self._change_in_place, plan, change), plan.stored_as
+                )
                 if rejected_index:
                     return replace(wanted, refused_index=rejected_index)
         return None
@@ -308,7 +401,9 @@ class _Execution:
         for plan in plans:
             is_new = plan.order is None and plan.stored_as not in self._inventory.classes
             if is_new and (self._options.switch or plan.name in needed):
-                yield from create_without_references(self._wanted[plan.name].definition)
+                is_created = yield from create_without_references(self._wanted[plan.name].definition)
+                if is_created:
+                    self._created.add(plan.name)
 
     def _change_by_calls(self, plans: Sequence[ClassPlan], copied: Sequence[ClassPlan]) -> Flow[None]:
         """Add the remaining properties and settings in place, then clean up after the copied classes.
@@ -318,7 +413,8 @@ class _Execution:
         try:
             for plan in plans:
                 wanted = self._wanted[plan.name].definition
-                yield from self._patience.retry_flow(partial(change_by_calls, wanted, self._version))
+                change = partial(change_by_calls, wanted, self._version)
+                yield from self._patience.retry_flow(partial(self._change_in_place, plan, change))
                 yield from self._patience.retry_flow(partial(check_settings, wanted, plan.name, self._version))
                 self._outcome.finished.add(plan.name)
         except WeaviateBaseError:
@@ -333,6 +429,8 @@ class _Execution:
         for plan in plans:
             try:
                 yield from self._patience.retry_any_error(self._unfinished[plan.name].clean_up)
+            except TakenOverError:
+                raise
             except MigrationError as error:
                 kept.append(error.args[0].rstrip("."))
             del self._unfinished[plan.name]
@@ -356,55 +454,9 @@ class _Execution:
             raise errors[0]
 
 
-# Save the classes that a migration replaces, as files for `weaviate schema apply` and `weaviate import`.
-
-
-def write_backup(path: Path, orders: Sequence[CopyOrder], transfer: ObjectTransfer) -> Flow[None]:
-    """Write the objects of the source classes to a JSON Lines file, and their definitions to a .schema.json file.
-
-    Only active tenants are saved. An existing file is never replaced: the new file gets a number, as in `old.2.jsonl`.
-    """
-    target = yield from blocking(_unused_path, path)
-    part = Path(f"{target}.part")
-    schema = target.with_suffix(".schema.json")
-    definitions: list[JsonObject] = []
-    try:
-        yield from blocking(part.write_bytes, b"")
-        for order in orders:
-            source = yield from schema_calls.read_class(order.source)
-            definitions.append(under_alias(source) | {"class": order.name})
-            for tenant in (yield from schema_calls.active_tenants(source)):
-                yield from _write_objects(ObjectAccess(source, tenant, transfer=transfer), order.name, part)
-        yield from blocking(schema.write_bytes, orjson.dumps({"classes": definitions}) + b"\n")
-        yield from blocking(part.replace, target)
-    except BaseException:
-        part.unlink(missing_ok=True)
-        raise
-    LOG.info("Saved %s in %s and %s.", ", ".join(order.name for order in orders), target, schema)
-    LOG.info("To restore: weaviate schema apply %s --url URL, then weaviate import %s --url URL", schema, target)
-
-
-def _unused_path(path: Path) -> Path:
-    numbered = (path.with_suffix(f".{number}.jsonl") for number in count(2))
-    target = path
-    while target.exists() or target.with_suffix(".schema.json").exists():
-        target = next(numbered)
-    return target
-
-
-def _write_objects(access: ObjectAccess, name: str, part: Path) -> Flow[None]:
-    while page := (yield from access.next_page(vectors=True)):
-        yield from blocking(_append, part, [_row(item, name, access.tenant) for item in page.values()])
-
-
-def _append(part: Path, rows: list[JsonObject]) -> None:
-    with part.open("r+b") as file:  # if the file was deleted, "ab" would silently start an incomplete one
-        file.seek(0, os.SEEK_END)
-        file.writelines(orjson.dumps(row) + b"\n" for row in rows)
-
-
-def _row(item: JsonObject, name: str, tenant: str | None) -> JsonObject:
-    if UNNAMED in vectors_of(item) and "vector" in section(item, "properties"):
-        raise MigrationError(f"a backup can't save {name}, which has a property called vector: use `weaviate copy`")
-    times = {key: item.get(key) for key in ("creationTimeUnix", "lastUpdateTimeUnix")}
-    return as_row(item) | {ABOUT: {"class": name, "tenant": tenant, **times}}
+def _is_outdated(order: CopyOrder, inventory: Inventory) -> bool:
+    """Return True if the classes no longer fit an order whose copy has not begun."""
+    source = inventory.classes.get(order.source)
+    if source is None or order.copy in inventory.classes or inventory.resolve(order.name) != order.source:
+        return True
+    return bool(changed_since_plan(order, source))

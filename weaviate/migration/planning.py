@@ -66,7 +66,7 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
         hidden = {name: stored for name, stored in found.items() if name != stored}
         inventory = replace(inventory, aliases={**inventory.aliases, **hidden})
     for wanted in classes:  # the time to live may be on already
-        stored = inventory.classes.get(inventory.resolve(wanted.name))
+        stored = inventory.find(wanted.name)
         DefinitionChecks(connection).check_ttl(wanted.name, wanted.definition, stored)
     planner = _Planner(connection, classes, options, inventory)
     plans: list[ClassPlan] = []

@@ -45,6 +45,8 @@ class RunOutcome:
     def begin(self, plans: Sequence[ClassPlan], classes: Sequence[WantedClass], inventory: Inventory) -> None:
         """Record plans that are about to be carried out. `inventory` has the server's classes at that moment."""
         self._before = self._before or inventory
+        self._states.clear()
+        self._switching.clear()
         self._plans |= {plan.name: plan for plan in plans}
         self._wanted |= {each.name: each for each in classes}
         self.switched -= {plan.name for plan in plans}
@@ -83,8 +85,8 @@ class RunOutcome:
         return [*notes, *self._states]
 
     def _notes_on(self, plan: ClassPlan, before: Inventory, now: Inventory) -> Iterator[str]:
-        old = before.classes.get(before.resolve(plan.name))
-        new = now.classes.get(now.resolve(plan.name))
+        old = before.find(plan.name)
+        new = now.find(plan.name)
         changes = list(_discarded_copy(plan, before, now))
         if new is None or plan.name in self._switching:  # the name may lead to a class that auto-schema has created
             new = old

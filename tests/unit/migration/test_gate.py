@@ -378,9 +378,9 @@ def test_a_value_that_does_not_fit_leaves_no_copy():
 def test_a_run_that_another_one_overtakes_leaves_nothing_behind(moment):
     scene = Scene("refill")
 
-    with pytest.raises(MigrationError, match="another run|was replaced"):
-        scene.apply(once(moment, lambda: scene.client.schema.apply(WANTED, alias=False)))
+    plan = scene.apply(once(moment, lambda: scene.client.schema.apply(WANTED, alias=False)))
 
+    assert not plan
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()
 

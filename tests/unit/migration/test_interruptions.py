@@ -127,7 +127,8 @@ def test_a_second_run_takes_over_and_the_first_one_stops():
     scene = Scene("refill")
 
     with pytest.raises(MigrationError, match="another run has taken over"):
-        scene.apply(after=once("/batch/", lambda: scene.client.schema.apply(WANTED, alias=False)))
+        scene.apply(after=once("/batch/", lambda: scene.client.schema.apply(WANTED, alias=False, switch=False)))
+    scene.client.schema.apply(WANTED, alias=False)
 
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()

@@ -1,0 +1,236 @@
+"""Several processes apply a schema at once. Here, the other one acts between two requests of this one."""
+
+import asyncio
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from itertools import count
+
+import pytest
+
+import weaviate
+from tests.support.definitions import typed
+from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Crash, Scene, classes, each_way
+from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over, serving
+from weaviate.connect.transport import Deadline
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.schema import Schema
+
+OWN_VECTOR = {"vectorConfig": {"heading": {"vectorizer": {"none": {}}}}}
+NEW_CLASS = {"class": "Book", "vectorizer": "none", "properties": typed(about="Book"), **OWN_VECTOR}
+IN_PLACE = OLD | {"description": "New", "properties": typed(a="text", b="int")}
+
+
+class Worker(Clock):
+    """A process with a connection to the server of a scene. Its pauses take no time, and call `on_poll`."""
+
+    def __init__(self, scene, script=None, on_poll=lambda: None):
+        super().__init__()
+        self.scene, self.on_poll = scene, on_poll
+        self.network = ScriptedLocalMode(script)
+        self.network.local = scene.server
+
+    def sleep(self, seconds):
+        super().sleep(seconds)
+        if seconds == 1:
+            self.on_poll()
+
+    def apply(self, wanted=WANTED, **options):
+        connection = connection_over(self.network, clock=self)
+        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+        return Schema(connection).apply(wanted, alias=self.scene.alias, **options)
+
+
+class Interruption:
+    """A script that runs `action` before the request with this number."""
+
+    def __init__(self, number, action):
+        self.left, self.action = number, action
+
+    def __call__(self, request, send):
+        self.left -= 1
+        if self.left == 0:
+            self.action()
+        return send(request)
+
+
+@pytest.mark.parametrize("wanted", [NEW_CLASS, IN_PLACE], ids=["new class", "in place"])
+def test_the_same_change_may_come_before_any_request(wanted):
+    for number in count(1):
+        scene = Scene("new alias")
+        script = Interruption(number, lambda scene=scene: Worker(scene).apply(wanted))
+
+        Worker(scene, script).apply(wanted)
+
+        assert not scene.client.schema.diff(wanted), number
+        if script.left > 0:
+            break
+    assert number > 10
+
+
+@pytest.mark.exhaustive
+@each_way
+def test_a_whole_migration_may_come_before_any_request_until_this_run_has_the_lease(way):
+    for number in count(1):
+        scene, had_lease = Scene(way), []
+
+        def overtake(scene=scene, had_lease=had_lease):
+            had_lease.append("Article_migration" in classes(scene))
+            if not had_lease[0]:
+                Worker(scene).apply()
+
+        plan = Worker(scene, Interruption(number, overtake)).apply()
+
+        assert (scene.objects(), scene.is_tidy(), [bool(plan)]) == (CONVERTED, True, had_lease), number
+        if had_lease[0]:
+            break
+    assert number > 15
+
+
+def book(kind):
+    return {"class": "Book", "properties": typed(pages=kind)}
+
+
+@pytest.mark.parametrize(
+    ("mine", "theirs", "difference"),
+    [
+        (book("int"), book("text"), "pages is 'text', not 'int'"),
+        (IN_PLACE, OLD | {"properties": typed(b="date")}, "b is 'date', not 'int'"),
+        (IN_PLACE, OLD | {"description": "Other"}, "description is 'Other', not 'New'"),
+        (WANTED, OLD | {"properties": typed(words="number")}, "words is 'number', not 'int'"),
+    ],
+)
+def test_a_different_change_is_named_and_stays(mine, theirs, difference):
+    scene = Scene("new alias")
+
+    with pytest.raises(MigrationError, match=rf"another program has just changed .* different way \({difference}\)"):
+        Worker(scene).apply(mine, confirm=lambda _: Worker(scene).apply(theirs))
+
+    assert not scene.client.schema.diff(theirs)
+
+
+def test_a_change_of_something_else_is_no_conflict():
+    scene, theirs = Scene("new alias"), OLD | {"properties": typed(a="text", c="date")}
+
+    Worker(scene).apply(IN_PLACE, confirm=lambda _: Worker(scene).apply(theirs))
+
+    assert not scene.client.schema.diff(IN_PLACE)
+    assert not scene.client.schema.diff(theirs)
+
+
+def apply_blocking(url):
+    with weaviate.Client(url) as client:
+        return client.schema.apply(WANTED)
+
+
+def apply_with_asyncio(url):
+    async def apply():
+        async with weaviate.AsyncClient(url) as client:
+            plan = await client.schema.apply(WANTED)
+        assert len(asyncio.all_tasks()) == 1
+        return plan
+
+    return asyncio.run(apply())
+
+
+def beside_a_slow_run(scene, apply_first, wanted):
+    """Apply `wanted` while one request of an earlier run takes as long as 20 polls."""
+    is_stuck, may_go_on, heartbeats = threading.Event(), threading.Event(), threading.Semaphore(0)
+
+    def respond(request):
+        if "Batch" in request.target:
+            is_stuck.set()
+            may_go_on.wait()
+        response = scene.server.send(request, Deadline())
+        if request.method == "PATCH" and is_stuck.is_set():
+            heartbeats.release()
+        return response
+
+    def on_poll():
+        assert heartbeats.acquire(timeout=60)
+        if len(second.slept) == 20:
+            may_go_on.set()
+            assert first.result()
+
+    second = Worker(scene, on_poll=on_poll)
+    with serving(respond) as url, ThreadPoolExecutor() as pool:
+        first = pool.submit(apply_first, url)
+        try:
+            assert is_stuck.wait(60)
+            return second.apply(wanted)
+        finally:
+            may_go_on.set()
+            assert {request.method for request in second.network.requests if "graphql" not in request.target} == {"GET"}
+
+
+@pytest.fixture
+def fast_heartbeat(monkeypatch):
+    monkeypatch.setattr("weaviate.migration.run_lease._HEARTBEAT_SECONDS", 0.02)
+
+
+@pytest.mark.stress
+@pytest.mark.usefixtures("fast_heartbeat")
+@pytest.mark.parametrize("apply_first", [apply_blocking, apply_with_asyncio])
+def test_a_run_with_a_heartbeat_is_waited_for(apply_first):
+    scene = Scene("new alias")
+
+    assert not beside_a_slow_run(scene, apply_first, WANTED)
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+@pytest.mark.stress
+@pytest.mark.usefixtures("fast_heartbeat")
+def test_a_worker_with_the_old_schema_neither_stops_nor_undoes_a_running_migration():
+    scene = Scene("new alias")
+
+    with pytest.raises(MigrationError, match="words is 'int', not 'text'"):
+        beside_a_slow_run(scene, apply_blocking, OLD)
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def kill_at(scene, part):
+    crashed = []
+
+    def crash(request, send):
+        if crashed or part in f"{request.method} {request.target}":
+            crashed.append(request)
+            raise Crash
+        return send(request)
+
+    with pytest.raises(Crash):
+        Worker(scene, crash).apply()
+
+
+@pytest.mark.parametrize("moment", ["POST /v1/objects", "/batch/", "DELETE /v1/schema/Article_migration"])
+def test_a_killed_run_is_taken_over_after_15_seconds(moment):
+    scene = Scene("new alias")
+    kill_at(scene, moment)
+    worker = Worker(scene)
+
+    worker.apply()
+
+    assert 15 <= sum(worker.slept) < 30
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def test_a_run_that_has_failed_or_paused_is_not_waited_for(caplog):
+    scene = Scene("new alias")
+    with pytest.raises(UnexpectedStatusCodeException):
+        Worker(scene, lambda request, send: FORBIDDEN if "/batch/" in request.target else send(request)).apply()
+
+    Worker(scene).apply(switch=False)
+    Worker(scene).apply()
+
+    assert "Another run" not in caplog.text
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def test_of_two_runs_that_take_over_together_the_first_one_writes_only_its_name():
+    scene = Scene("new alias")
+    Worker(scene).apply(switch=False)
+    first = Worker(scene, on_poll=lambda: Worker(scene).apply())
+
+    assert not first.apply()
+
+    writes = [each.method for each in first.network.requests if each.method != "GET" and "graphql" not in each.target]
+    assert (writes, scene.objects(), scene.is_tidy()) == (["PATCH"], CONVERTED, True)

@@ -1,0 +1,176 @@
+"""Let one run at a time copy a class, when several processes apply a schema at once.
+
+The server creates a class for only one caller, so the run that creates the checkpoint class goes first. While that run
+works, it sends a heartbeat. Other runs wait until the checkpoint is deleted or released, or the heartbeat stops.
+
+A lease only keeps runs out of each other's way. A run that has stalled can lose it, so each step still checks who
+owns the checkpoint.
+"""
+
+from __future__ import annotations
+
+import threading
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING, TypeVar
+from uuid import uuid4
+
+from weaviate._core.marks import CHECKPOINT_UUID
+from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
+from weaviate._server.error_texts import is_uuid_taken
+from weaviate._server.objects import get_object
+from weaviate.connect import operations
+from weaviate.connect.flow import Blocking, Detached, Pause
+from weaviate.connect.operations import expect_success
+from weaviate.connect.retry import RetryPolicy
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.migration.checkpoints import (
+    checkpoint_class,
+    has_checkpoint_class,
+    read_record,
+    write_record,
+)
+from weaviate.migration.migration_plan import LOG
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate._server.catalog import Inventory
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow, Steps
+
+T = TypeVar("T")
+
+# The three constants below are a stored format.
+_HEARTBEAT_UUID = "00000000-0000-4000-8000-000000000002"
+
+_LEASED = "leased run"
+"""The start of the name of an owner that sends a heartbeat."""
+
+_NOBODY = "nobody"
+
+_HEARTBEAT_SECONDS = 2.0
+_JOIN_SECONDS = 2.0
+_POLL_SECONDS = 1.0
+
+_SILENT_POLLS = 15
+"""The polls without a new heartbeat after which a run counts as dead. No clocks are compared, and an outage of the
+server does not count."""
+
+_ELECTION_SECONDS = 1.0
+_ELECTION_TRIPS = 4
+
+
+class RunLease:
+    """The right of one call of `schema.apply` to work on checkpoints. `owner` is its name in them.
+
+    Local mode in this process needs no heartbeat, because no other process can reach it.
+    """
+
+    def __init__(self, connection: BaseConnection) -> None:
+        self._connection = connection.with_options(retry=RetryPolicy(None))
+        self._is_shared = not connection.is_in_process
+        self.owner = f"{_LEASED if self._is_shared else 'run'} {uuid4().hex}"
+        self._held: frozenset[str] = frozenset()
+        self._dead_owners: dict[str, str] = {}
+
+    def wait_for_others(self, names: Sequence[str], inventory: Inventory) -> Flow[Inventory]:
+        """Wait until no other run works on these classes, and return the server's classes at that time."""
+        for name in names:
+            if (yield from self.is_taken(name, inventory)):
+                LOG.warning("Another run is changing %s. Waiting until it ends, or its heartbeat stops.", name)
+                yield from self._wait(name, inventory)
+                inventory = yield from read_inventory(inventory.version)
+        return inventory
+
+    def is_taken(self, name: str, inventory: Inventory) -> Flow[bool]:
+        """Return True if another run has the lease for a class, and is not known to be dead."""
+        return self._is_shared and self._is_alive(name, (yield from _read_owner(name, inventory)))
+
+    def can_wait(self, name: str, inventory: Inventory) -> Flow[bool]:
+        """Return False if a run without a heartbeat owns the checkpoint of a class. Nothing shows whether it lives."""
+        owner = yield from _read_owner(name, inventory)
+        return owner == _NOBODY or (self._is_shared and owner.startswith(_LEASED))
+
+    def election_seconds(self, round_trip: float) -> float:
+        """Return the time in which all runs that have just seen the same free checkpoint write their names into it."""
+        return _ELECTION_SECONDS + _ELECTION_TRIPS * round_trip if self._is_shared else 0.0
+
+    def hold(self, name: str) -> Flow[None]:
+        """Begin the heartbeat for a class whose checkpoint this run owns."""
+        if not self._is_shared:
+            return
+        self._held |= {name}
+        body = {"class": checkpoint_class(name), "id": _HEARTBEAT_UUID, "properties": {"state": self.owner}}
+        response = yield operations.objects_create.build(body=body)
+        if not is_uuid_taken(response.text, _HEARTBEAT_UUID):
+            expect_success(response, f"Write the state to {checkpoint_class(name)}")
+
+    def kept_during(self, work: Steps[T]) -> Steps[T]:
+        """Run `work` with a heartbeat, then release the checkpoints that are left.
+
+        The heartbeat has a thread or task of its own, because one request to a vectorizer can take minutes.
+        """
+        if not self._is_shared:
+            return (yield from work)
+        is_over = threading.Event()
+        has_stopped = threading.Event()
+        try:
+            yield Detached(self._beat(is_over, has_stopped), 0)
+            result = yield from work
+        except GeneratorExit:
+            is_over.set()
+            raise
+        except BaseException:
+            yield from self._end(is_over, has_stopped)
+            raise
+        yield from self._end(is_over, has_stopped)
+        return result
+
+    def _is_alive(self, name: str, owner: str) -> bool:
+        return owner.startswith(_LEASED) and owner not in {self.owner, self._dead_owners.get(name)}
+
+    def _wait(self, name: str, inventory: Inventory) -> Flow[None]:
+        last_sign = None
+        silent_polls = 0
+        while self._is_alive(name, owner := (yield from _read_owner(name, inventory))):
+            heartbeat = None if owner == _LEASED else (yield from read_record(name, _HEARTBEAT_UUID))
+            silent_polls = silent_polls + 1 if (owner, heartbeat) == last_sign else 0
+            last_sign = owner, heartbeat
+            if silent_polls == _SILENT_POLLS:
+                self._dead_owners[name] = owner
+                return
+            yield Pause(_POLL_SECONDS)
+
+    def _beat(self, is_over: threading.Event, has_stopped: threading.Event) -> Steps[None]:
+        try:
+            while not (yield Blocking(partial(is_over.wait, _HEARTBEAT_SECONDS))):
+                for name in self._held:
+                    with suppress(WeaviateBaseError):  # the work meets the same error, and handles it
+                        yield from self._connection.steps(write_record(name, {"state": uuid4().hex}, _HEARTBEAT_UUID))
+        finally:
+            has_stopped.set()
+
+    def _end(self, is_over: threading.Event, has_stopped: threading.Event) -> Steps[None]:
+        is_over.set()
+        held, self._held = self._held, frozenset()
+        for name in held:
+            with suppress(WeaviateBaseError):  # the next run then waits for the missing heartbeats
+                yield from self._connection.steps(self._release(name))
+        yield Blocking(partial(has_stopped.wait, _JOIN_SECONDS))
+
+    def _release(self, name: str) -> Flow[None]:
+        stored = yield from get_object(CHECKPOINT_UUID, checkpoint_class(name))
+        if stored is not None and stored["properties"]["owner"] == self.owner:
+            yield from write_record(name, {"owner": _NOBODY})
+
+
+def _read_owner(name: str, inventory: Inventory) -> Flow[str]:
+    """Return the owner of the checkpoint of a class. That is just `_LEASED` until its run has stored its name."""
+    if not has_checkpoint_class(name, inventory):
+        return _NOBODY
+    is_readable = not (yield from schema_calls.is_half_created(checkpoint_class(name), inventory))
+    if is_readable and (stored := (yield from read_record(name))):
+        return str(stored["properties"]["owner"])
+    return _LEASED if has_checkpoint_class(name, (yield from read_inventory(inventory.version))) else _NOBODY
