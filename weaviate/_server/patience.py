@@ -17,13 +17,13 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._server.catalog import ClassNotLoadedError, is_loading, visible_class
-from weaviate._server.error_texts import LONG_WAITS, is_class_missing, lacks_leader, waits_for
+from weaviate._server.error_texts import LONG_WAITS, is_class_missing, is_upload_cut, lacks_leader, waits_for
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
 from weaviate.connect.operations import Operation, unexpected_status
-from weaviate.connect.repeatable import is_repeatable
-from weaviate.connect.retry import backoff, will_pass
+from weaviate.connect.repeatable import is_repeatable, may_be_timeout
+from weaviate.connect.retry import SLOW_SECONDS, backoff, will_pass
 from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Request, Response
 from weaviate.exceptions import (
@@ -52,6 +52,9 @@ PROBE_SECONDS = 2.0
 
 _ROUNDS = 3
 """The number of retries while the server reports ready. A load balancer may still route to a starting node."""
+
+_QUICK_SECONDS = 1.0
+"""A request that fails sooner than this, and before its timeouts, was not too large."""
 
 _DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")
@@ -303,6 +306,15 @@ def may_be_stored(error: WeaviateBaseError) -> bool:
     # Status 200 proves nothing either: after a panic, servers return status 200 with an empty body.
     status = getattr(error, "status_code", 500)
     return status == 408 or not 300 <= status < 500
+
+
+def took_too_long(outcome: Outcome, seconds: float, read_timeout: float = math.inf) -> bool:
+    """Return True if the client, a proxy or the server gave up on a request, which a smaller one may avoid."""
+    if isinstance(outcome, WeaviateTimeoutError):
+        return outcome.sent and (outcome.is_total or seconds >= min(_QUICK_SECONDS, read_timeout))
+    if isinstance(outcome, WeaviateConnectionError) or outcome.status_code == 502:
+        return may_be_timeout(outcome) and seconds >= SLOW_SECONDS
+    return seconds >= _QUICK_SECONDS and (may_be_timeout(outcome) or is_upload_cut(outcome))
 
 
 def seconds_before(number: int, retry: Retry) -> float:

@@ -17,7 +17,14 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing, is_upload_cut
-from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, may_be_stored, seconds_before
+from weaviate._server.patience import (
+    PROBE_SECONDS,
+    Patience,
+    may_be_restart,
+    may_be_stored,
+    seconds_before,
+    took_too_long,
+)
 from weaviate.batch.chunks import Chunk, Result
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, with_single_rows
 from weaviate.batch.outcomes import (
@@ -39,7 +46,6 @@ from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import is_from_message_api, may_have_stored, needs_rest
 from weaviate.connect.operations import message_call, unexpected_status
-from weaviate.connect.repeatable import may_be_timeout
 from weaviate.connect.retry import SLOW_SECONDS, TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import (
@@ -73,9 +79,6 @@ _LOG = logging.getLogger("weaviate")
 
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
-
-_QUICK_SECONDS = 1.0
-"""A request that fails sooner than this, and before its timeouts, was not too large."""
 
 _LOOK_UP_SECONDS = 10.0
 """The time that the lookups for one request may take together, even if the read timeout is shorter."""
@@ -406,12 +409,7 @@ class Delivery:
         return was_slow
 
     def _took_too_long(self, outcome: Outcome, seconds: float) -> bool:
-        """Return True if the client, a proxy or the server gave up on a request, which a smaller one may avoid."""
-        if isinstance(outcome, WeaviateTimeoutError):
-            return outcome.sent and (outcome.is_total or seconds >= min(_QUICK_SECONDS, self._connection.timeouts.read))
-        if isinstance(outcome, WeaviateConnectionError) or outcome.status_code == 502:
-            return may_be_timeout(outcome) and seconds >= SLOW_SECONDS
-        return seconds >= _QUICK_SECONDS and (may_be_timeout(outcome) or is_upload_cut(outcome))
+        return took_too_long(outcome, seconds, self._connection.timeouts.read)
 
     def _shrink(self, chunk: Chunk, error: SendError, seconds: float) -> Steps[list[Chunk]]:
         """Return the halves of a chunk that took too long. They stay messages if possible, because JSON is larger."""

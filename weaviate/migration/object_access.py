@@ -93,7 +93,7 @@ class ObjectAccess:
         self.level = "ALL" if replication_factor(definition) > 1 else None
         self._pager = Pager(self.name, tenant, PAGE_SIZE, after)
         self._transfer = transfer or ObjectTransfer(ServerApis())
-        self._with_vectors = partial(self._transfer.read, self._pager, [*vectors])
+        self._vectors = [*vectors]
 
     @property
     def limit(self) -> int:
@@ -103,7 +103,7 @@ class ObjectAccess:
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the page of objects after the uuid `after`, keyed and sorted by uuid. Pass "" for the first page."""
         list_objects = partial(self._pager.page, after)
-        items = yield from self._with_vectors(list_objects) if vectors else list_objects()
+        items = yield from self._transfer.read(self._pager, self._vectors if vectors else None, list_objects)
         return {item["id"]: item for item in items}
 
     def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
@@ -141,7 +141,7 @@ class ObjectAccess:
                 found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
             else:
                 return found
-        items = yield from self._with_vectors(partial(self._pager.listed, sorted(uuids)))
+        items = yield from self._transfer.read(self._pager, self._vectors, partial(self._pager.listed, sorted(uuids)))
         return {item["id"]: item for item in items}
 
     def content(self, item: JsonObject) -> ObjectContent:

@@ -2,34 +2,36 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-import orjson
+import time
+from typing import TYPE_CHECKING, cast
 
 from weaviate._core.definitions import UNNAMED
 from weaviate._core.objects import vectors_of
+from weaviate._server.patience import took_too_long
 from weaviate.batch.items import Item, batch_request, encode_object
 from weaviate.batch.payloads import is_message
 from weaviate.connect import operations
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, batch_errors, needs_rest
 from weaviate.connect.operations import decode_list, unexpected_status
+from weaviate.connect.transport import Response
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import has_large_integers, search_objects, with_found_vectors
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateTimeoutError, item_error
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, item_error
 from weaviate.search.filters import uuid_filter
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
-    from typing import TypeVar
+    from typing import TypeAlias
 
     from weaviate._server.objects import Pager
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
+    from weaviate.connect.retry import Outcome
     from weaviate.connect.server_apis import ServerApis
     from weaviate.types import JsonObject
 
-    T = TypeVar("T")
+    ListObjects: TypeAlias = Callable[[str | None], Flow[list[JsonObject]]]
 
 PAGE_SIZE = 500
 BATCH_SIZE = 100
@@ -41,31 +43,60 @@ class ObjectTransfer:
     Messages never decide which objects exist, or what their properties are. Only the REST API returns these exactly.
     """
 
-    def __init__(self, apis: ServerApis) -> None:
+    def __init__(self, apis: ServerApis, clock: Callable[[], float] = time.monotonic) -> None:
         self._apis = apis
-        self._reads = _RequestSize(PAGE_SIZE)
-        self._writes = _RequestSize(BATCH_SIZE)
+        self._clock = clock
+        self._batch_size = BATCH_SIZE
+        self._page_sizes = {False: PAGE_SIZE, True: PAGE_SIZE}
+        """The number of objects that fit the link, without their vectors and with them."""
         self._confirmed: set[tuple[str, frozenset[str]]] = set()
         """Classes with a set of vector names, for which the REST API has shown that messages leave no vector out."""
 
-    def read(
-        self, pager: Pager, names: Sequence[str], list_objects: Callable[[str | None], Flow[list[JsonObject]]]
-    ) -> Flow[list[JsonObject]]:
-        """Return the objects of `list_objects(include)` with their vectors, sorted by uuid.
+    def read(self, pager: Pager, vectors: Sequence[str] | None, list_objects: ListObjects) -> Flow[list[JsonObject]]:
+        """Return the objects that `list_objects(include)` reads from `pager`, sorted by uuid.
 
-        `names` are the vectors of the class that `pager` lists.
+        `vectors` names all vectors of the class, or is None to read none. The pager's limit shrinks to fit the link.
         """
-        if self._apis.has_messages:
-            listed = yield from list_objects(None)
-            objects = yield from self._reads.in_parts(listed, lambda part: self._with_vectors(pager, names, part))
-            if len(objects) == len(listed):  # else some were just deleted, and a short page would look like the end
-                return sorted(objects, key=lambda item: item["id"])
-        return (yield from list_objects("vector"))
+        has_vectors = vectors is not None
+
+        def read_at_most(size: int) -> Flow[list[JsonObject]]:
+            pager.limit = self._page_sizes[has_vectors] = min(size, pager.limit)
+            return list_objects(None) if vectors is None else self._read_whole(pager, vectors, list_objects)
+
+        pager.limit = self._page_sizes[has_vectors]
+        return (yield from pager.fit(pager.limit, read_at_most))
 
     def write(self, bodies: Sequence[JsonObject], level: str | None) -> Flow[dict[str, str]]:
         """Create or replace objects, given as the REST API takes them. Return the reason for each uuid that failed."""
-        errors = yield from self._writes.in_parts(bodies, lambda part: self._write(part, level))
+        errors: list[str | None] = []
+        size = self._batch_size
+        messages_arrive = self._apis.messages_arrive
+        while part := bodies[len(errors) : len(errors) + size]:
+            started = self._clock()
+            try:
+                errors += yield from self._write(part, level, messages_arrive=messages_arrive)
+            except (UnexpectedStatusCodeException, WeaviateConnectionError) as error:
+                outcome = error if isinstance(error, WeaviateConnectionError) else cast("Response", error.response)
+                if len(part) == 1 or not self._was_too_large(outcome, started):
+                    raise
+                size = len(part) // 2
+            else:
+                self._batch_size = size  # only now, because a server that has stalled fails at every size
         return {item["id"]: error for item, error in zip(bodies, errors, strict=True) if error}
+
+    def _was_too_large(self, outcome: Outcome, started: float) -> bool:
+        return getattr(outcome, "status_code", None) == 413 or took_too_long(outcome, self._clock() - started)
+
+    def _read_whole(self, pager: Pager, names: Sequence[str], list_objects: ListObjects) -> Flow[list[JsonObject]]:
+        if self._apis.has_messages:
+            listed = yield from list_objects(None)
+            objects: list[JsonObject] = []
+            size = pager.limit
+            for start in range(0, len(listed), size):
+                objects += yield from self._with_vectors(pager, names, listed[start : start + size])
+            if len(objects) == len(listed):  # else some were just deleted, and a short page would look like the end
+                return sorted(objects, key=lambda item: item["id"])
+        return (yield from list_objects("vector"))
 
     def _with_vectors(self, pager: Pager, names: Sequence[str], listed: Sequence[JsonObject]) -> Flow[list[JsonObject]]:
         which: messages.SearchRequest = {
@@ -99,50 +130,45 @@ class ObjectTransfer:
                 self._confirmed.add((pager.class_name, names))
         return True
 
-    def _write(self, bodies: Sequence[JsonObject], level: str | None) -> Flow[list[str | None]]:
-        """Send one batch, and return the error of each object, or None."""
+    def _write(
+        self, bodies: Sequence[JsonObject], level: str | None, *, messages_arrive: bool
+    ) -> Flow[list[str | None]]:
+        """Send one batch, and return the error of each object, or None.
+
+        If messages are known to arrive, one that takes too long is not sent again as JSON, which is larger.
+        """
+        started = self._clock()
+
+        def falls_back(outcome: Outcome) -> bool:
+            if messages_arrive and took_too_long(outcome, self._clock() - started):
+                return False
+            is_refused = isinstance(outcome, Response) and needs_rest(outcome, len(bodies))
+            return is_refused or self._apis.needs_fallback(outcome)
+
         context = f"Write objects to class {bodies[0]['class']}"
         fallback = Fallback()
         if self._apis.has_messages and (items := _as_messages(bodies)):
-            fallback, errors = yield from Fallback.attempt(self._apis, _send_messages(items, level, context))
+            try:
+                fallback, errors = yield from Fallback.attempt(self._apis, _send_messages(items, level), falls_back)
+            except MessagesUnavailableError as error:
+                raise unexpected_status(error.response, context) from None
             if errors is not None:
                 return errors
-        body = operations.encoded(orjson.dumps({"objects": bodies}))
+        # The connection would retry an encoded batch as it is, even one that is too large. The job retries this one.
+        body: JsonObject = {"objects": bodies}
         response = yield operations.batch_objects_create.build(body=body, consistency_level=level)
         results = decode_list(response, context)
         fallback.report_success(self._apis)
-        return [item_error(result) for result in results]
+        return [item_error(result) for _, result in zip(bodies, results, strict=True)]
 
 
-class _RequestSize:
-    """The number of objects in one request. It is halved whenever a request was too large."""
-
-    def __init__(self, most: int) -> None:
-        self._most = most
-
-    def in_parts(
-        self, objects: Sequence[JsonObject], send: Callable[[Sequence[JsonObject]], Flow[list[T]]]
-    ) -> Flow[list[T]]:
-        """Run `send` for each part of the objects, and join the results."""
-        results: list[T] = []
-        size = self._most
-        while part := objects[:size]:
-            try:
-                results += yield from send(part)
-            except WeaviateBaseError as error:
-                if len(part) == 1 or not _is_too_large(error):
-                    raise
-                size = len(part) // 2
-            else:
-                objects = objects[size:]
-                self._most = size  # only now, because a server that has stalled fails at every size
-        return results
-
-
-def _is_too_large(error: WeaviateBaseError) -> bool:
-    if isinstance(error, WeaviateTimeoutError):
-        return error.sent
-    return getattr(error, "status_code", None) == 413 or "i/o timeout" in str(error)
+def _send_messages(items: Sequence[Item], level: str | None) -> Flow[list[str | None]]:
+    response = yield batch_request(items, level, as_message=True)
+    errors = batch_errors(response)
+    if errors is None or needs_rest(response, len(items)):
+        raise MessagesUnavailableError(response)
+    reasons = {error["index"]: error["error"] for error in errors}
+    return [reasons.get(item.sequence) for item in items]
 
 
 def _as_messages(bodies: Sequence[JsonObject]) -> list[Item] | None:
@@ -162,14 +188,3 @@ def _as_messages(bodies: Sequence[JsonObject]) -> list[Item] | None:
             return None
         items.append(Item(number, "object", name, uuid, tenant, payload))
     return items
-
-
-def _send_messages(items: Sequence[Item], level: str | None, context: str) -> Flow[list[str | None]]:
-    response = yield batch_request(items, level, as_message=True)
-    if needs_rest(response, len(items)):
-        raise MessagesUnavailableError(response)
-    errors = batch_errors(response)
-    if errors is None:
-        raise unexpected_status(response, context)
-    reasons = {error["index"]: error["error"] for error in errors}
-    return [reasons.get(item.sequence) for item in items]

@@ -1,5 +1,6 @@
 """A migration over a slow link: vectors as messages, requests that fit, and a plan that counts the round trips."""
 
+import struct
 from dataclasses import replace
 from uuid import UUID
 
@@ -10,7 +11,7 @@ from tests.support.migrations import OLD, WANTED
 from tests.support.stand_ins import Clock, ScriptedLocalMode, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect.protobuf import decode, encode
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, WeaviateConnectionError, WeaviateTimeoutError
 from weaviate.schema import Schema
 
 FIRST = str(UUID(int=1))
@@ -32,10 +33,10 @@ class Link(ScriptedLocalMode):
                 for uuid, vector in self.before.items():
                     batch.add_data_object({"words": "1"}, "Article", uuid, vector, tenant)
 
-    def apply(self, version="1.39.0", **options):
+    def apply(self, use_messages=True, **options):
         connection = connection_over(self, clock=self.clock, retry=Retry())
-        connection.server_version = version
-        return Schema(connection).apply(WANTED, **options)
+        connection.server_version = "1.39.0"
+        return Schema(connection.with_messages(use_messages)).apply(WANTED, **options)
 
     def vectors(self):
         return {item["id"]: item.get("vector") for item in self.near.data_object.iterate("Article", include=["vector"])}
@@ -100,7 +101,7 @@ def test_a_vector_that_was_stored_with_one_other_bit_stops_the_switch():
 
 
 def test_a_page_that_is_deleted_before_its_vectors_are_read_is_not_the_end(tmp_path, monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_access.PAGE_SIZE", 1)
+    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
 
     def delete_during_the_backup(_):
         if (tmp_path / "old.jsonl.part").exists() and link.before.pop(FIRST, None):
@@ -111,6 +112,56 @@ def test_a_page_that_is_deleted_before_its_vectors_are_read_is_not_the_end(tmp_p
     link.apply(backup=tmp_path / "old.jsonl")
 
     assert len((tmp_path / "old.jsonl").read_text().splitlines()) == len(link.vectors()) == 2
+
+
+on_both_apis = pytest.mark.parametrize("use_messages", [False, True], ids=["REST", "messages"])
+
+
+@on_both_apis
+@pytest.mark.parametrize("ending", [WeaviateTimeoutError, WeaviateConnectionError, 499, 504])
+def test_a_batch_that_takes_too_long_is_halved_and_keeps_its_format(ending, use_messages):
+    uploads = []
+
+    def thin(request, send):
+        if "batch" not in request.target.lower():
+            return send(request)
+        assert ("grpc-web" in request.target) == use_messages
+        uploads.append(request.content.count(b"Article_v2"))
+        if uploads[-1] <= 5:
+            return send(request)
+        link.clock.sleep(30)
+        if isinstance(ending, int):
+            return answer(ending, {"code": "canceled", "message": "context canceled"})
+        raise ending("gave up")
+
+    link = Link(thin, count=16)
+
+    link.apply(use_messages)
+
+    assert (uploads, link.vectors()) == ([16, 8, 4, 4, 4, 4], link.before)
+
+
+@on_both_apis
+def test_a_page_that_takes_too_long_is_halved_once_for_the_whole_run(use_messages, monkeypatch):
+    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 16)
+    cut = []
+
+    def thin(request, send):
+        response = send(request)
+        vectors = response.content.count(b",0.1]") + response.content.count(struct.pack("<f", 0.1))
+        if vectors <= 5:
+            return response
+        cut.append(vectors)
+        link.clock.sleep(60)
+        error = WeaviateConnectionError("the connection was closed")
+        error.received = 1000
+        raise error
+
+    link = Link(thin)
+
+    link.apply(use_messages, alias=False)
+
+    assert (cut, link.vectors()) == ([16, 8], link.before)
 
 
 class Distant(Link):
