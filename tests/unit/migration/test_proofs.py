@@ -141,7 +141,7 @@ def test_an_old_class_with_the_only_object_of_another_tenant_is_kept(tenant):
 
 
 def test_an_old_class_is_compared_beyond_its_first_page(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_access._PAGE", 1)
+    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
     scene = with_writable_old_class()
 
     scene.client.data_object.create({}, "Article_v2", THREE)
@@ -228,14 +228,13 @@ def test_an_overtaken_run_deletes_only_its_own_leftover(description, words, vect
         if alias:
             scene.client.rest.aliases.create(body={"alias": alias, "class": "Article_v2"})
 
-    with pytest.raises(MigrationError, match="another run"):
-        scene.apply(after=once(BEFORE_READ_ONLY, overtake))
+    assert not scene.apply(after=once(BEFORE_READ_ONLY, overtake))
 
     assert ("Article_v2" in classes(scene)) == is_kept
 
 
 def test_all_pages_of_a_class_that_took_the_name_are_saved_with_their_vectors(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_access._PAGE", 1)
+    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
     scene = Scene("new alias")
 
     scene.apply(after=once("DELETE /v1/schema/Article ", lambda: scene.put(TWO, 7) and scene.put(THREE, 8)))
