@@ -1,8 +1,8 @@
-"""What the rule for expired objects costs a typed search and a typed count, next to `repairs=False`.
+"""What the rule for expired objects costs typed lookups, searches and counts, next to `repairs=False`.
 
 Needs the binary of a server, as the tests do. The server deletes nothing meanwhile, and each object has its own date.
 
-    python -m benchmarks.bench_expiry --version 1.39 --size 30000 --expired 0,300,3000
+    python -m benchmarks.bench_expiry --version 1.39 --size 30000 --expired 0,300,15000
 """
 
 from __future__ import annotations
@@ -41,6 +41,7 @@ MEMORY: dict[str, Any] = {
     "vectorizer": "none",
     "objectTtlConfig": {"enabled": True, "deleteOn": "until", "defaultTtl": 0, "filterExpiredObjects": True},
     "properties": [
+        {"name": "key", "dataType": ["int"]},
         {"name": "text", "dataType": ["text"]},
         {"name": "user", "dataType": ["int"]},
         {"name": "until", "dataType": ["date"]},
@@ -54,7 +55,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure what the rule for expired objects costs.")
     parser.add_argument("--version", default=servers.NEWEST, help="the server's version, by default the newest")
     parser.add_argument("--size", type=int, default=30_000, help="the number of objects")
-    parser.add_argument("--expired", default="0,300,3000", help="numbers of expired objects, separated by commas")
+    parser.add_argument("--expired", default="0,300,15000", help="numbers of expired objects, separated by commas")
     parser.add_argument("--range-index", action="store_true", help="set indexRangeFilters on the date")
     options = parser.parse_args()
     release = servers.newest_release(options.version)
@@ -73,8 +74,8 @@ def main() -> None:
             border = first + timedelta(hours=expired - 0.5)
             seconds = int((datetime.now(UTC) - border).total_seconds())
             client.schema.update_config("Memory", {"objectTtlConfig": {"defaultTtl": seconds}})
-            assert queries(model)["count"](client, Random()).do()[0].count == options.size - expired
-            rows = [[name, *compare(client, query)] for name, query in queries(model).items()]
+            assert queries(model, options.size)["count"](client, Random()).do()[0].count == options.size - expired
+            rows = [[name, *compare(client, query)] for name, query in queries(model, options.size).items()]
             title = f"Weaviate {release}, {options.size:,} objects, {expired:,} expired, medians of {RUNS} runs in ms"
             print_table(["", "repairs=False", "default", "factor"], rows, title)
 
@@ -93,6 +94,7 @@ def store(client: weaviate.Client, size: int, first: datetime, *, has_range_inde
     client.schema.create_class(MEMORY | {"properties": [*others, date | {"indexRangeFilters": has_range_index}]})
     rows = (
         {
+            "key": number,
             "text": " ".join(draw.sample(WORDS, 8)),
             "user": draw.randrange(USERS),
             "until": first + timedelta(hours=number),
@@ -109,7 +111,7 @@ def vector(draw: Random) -> list[float]:
     return [draw.gauss() for _ in range(DIMENSIONS)]
 
 
-def queries(model: Any) -> dict[str, Callable[[weaviate.Client, Random], Any]]:
+def queries(model: Any, size: int) -> dict[str, Callable[[weaviate.Client, Random], Any]]:
     """Return functions that build a query with drawn values, by the names of their rows."""
 
     def page(client: Any) -> Any:
@@ -121,7 +123,12 @@ def queries(model: Any) -> dict[str, Callable[[weaviate.Client, Random], Any]]:
     def of_user(query: Any, draw: Random) -> Any:
         return query.with_where(model.user == draw.randrange(USERS))
 
+    def by_key(client: Any, draw: Random) -> Any:
+        return client.query.get(model).with_where(model.key == draw.randrange(size))
+
     return {
+        "lookup by key": by_key,
+        "lookup by key, limit 1": lambda client, draw: by_key(client, draw).with_limit(1),
         "vector search": lambda client, draw: page(client).with_near_vector(vector(draw)),
         "vector search of one user": lambda client, draw: of_user(page(client).with_near_vector(vector(draw)), draw),
         "keyword search": lambda client, draw: page(client).with_bm25(draw.choice(WORDS)),

@@ -107,6 +107,13 @@ class Warnings:
         "To leave them out, pass the typed class from `weaviate-codegen classes` in place of its name. If you do, "
         "generate the module again.",
     )
+    expired_matches_left = _Warning(
+        UserWarning, "{}: this write does not reach {} that the server counts but hides, probably as expired. {}."
+    )
+    expired_object_replaced = _Warning(
+        UserWarning,
+        "{}: the replaced object stays hidden, because it has expired by its creation time. Use data_object.create.",
+    )
     expired_places = _Warning(
         UserWarning, "{}: Not of a geo filter also counts expired objects inside the area. Add a filter on {}."
     )

@@ -3,6 +3,7 @@
 import logging
 import time
 from datetime import UTC, datetime
+from email.utils import formatdate
 
 import httpx2
 import pytest
@@ -10,13 +11,13 @@ import pytest
 import weaviate
 from tests.server.roles_guide import SETTINGS
 from tests.support.definitions import prop
-from tests.support.expiring_classes import DAY, create, definition, numbers, store, typed, uuid_of
+from tests.support.expiring_classes import DAY, NO_CLEAN_UP, create, definition, numbers, store, typed, uuid_of
 from tests.support.servers import NEWEST
+from weaviate.exceptions import WeaviateGraphQLError
 from weaviate.rbac import Permissions
 
 pytestmark = pytest.mark.filterwarnings("error")
 
-NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *", "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s"}
 EXPIRED = {*range(12), *range(12, 60, 3), 59}
 LIVING = [n for n in range(60) if n not in EXPIRED]
 
@@ -62,7 +63,7 @@ def test_filters_and_searches_fill_their_pages_without_selecting_the_date(client
 
     assert sorted(numbers(select(client, memory).with_where(memory.n < 20).do())) == [13, 14, 16, 17, 19]
     assert numbers(first.copy().with_near_vector([1, 0]).do()) == LIVING[:5]
-    assert numbers(first.copy().with_near_object(uuid_of(30)).with_limit(2).do()) == [31, 29]
+    assert numbers(first.copy().with_near_object(uuid_of(13)).with_limit(2).do()) == [13, 14]
     assert numbers(first.copy().with_bm25("sea").do()) == LIVING[:5]
     assert numbers(first.copy().with_hybrid("sea", vector=[1, 0]).do()) == LIVING[:5]
 
@@ -124,32 +125,29 @@ def test_iterations_exports_and_objects_leave_out_expired_objects(client, memory
     assert objects.get_by_id(uuid_of(14), class_name=memory).n == 14
 
 
-def test_a_delete_still_reaches_expired_objects_and_their_uuids_are_taken(client, memory):
-    assert client.data_object.exists(uuid_of(0), memory)
+def test_a_search_can_not_start_from_an_expired_object(client, memory):
+    beacon = {"beacon": f"weaviate://localhost/{memory.__collection__}/{uuid_of(0)}"}
 
-    assert client.batch.delete_objects(memory, memory.n < 15)["results"]["successful"] == 15
+    for start in uuid_of(0), beacon:
+        with pytest.raises(WeaviateGraphQLError, match="vector not found, because .* has expired"):
+            select(client, memory).with_near_object(start).do()
+    with pytest.raises(WeaviateGraphQLError, match="vector not found|does not exist"):
+        select(client, memory).with_near_object(uuid_of(99)).do()
 
 
-def test_an_import_skips_the_row_of_an_expired_object(client, memory):
-    rows = [{"id": str(uuid_of(n)), "n": n} for n in (0, 60)]
+def test_a_first_page_is_full_after_a_long_run_of_expired_objects(client):
+    memory = create(client)
+    store(client, memory, range(130), set(range(130)) - {1, 128})
+    first = select(client, memory).with_limit(2)
 
-    assert client.batch.import_objects(rows, memory, if_exists="skip").skipped == 1
-    assert numbers(client.data_object.iterate(memory)) == [*LIVING, 60]
+    assert numbers(first.copy().with_sort(memory.n.asc()).do()) == [1, 128]
+    assert numbers(first.copy().with_bm25("sea").do()) == [1, 128]
+    assert sorted(numbers(first.copy().with_where(memory.n > 0).do())) == [1, 128]
+    assert sorted(numbers(select(client, memory).with_where(memory.n > 0).do())) == [1, 128]
 
 
 def test_a_delete_by_a_text_reaches_expired_objects_without_a_warning(client, memory):
     assert client.batch.delete_objects(memory, memory.topic == "topic1")["results"]["successful"] == 10
-
-
-def test_an_exact_delete_and_an_update_by_a_filter_reach_only_living_objects(client, memory):
-    topic = memory.topic == "topic1"
-
-    assert client.batch.update_objects(memory, {"text": "tide"}, where=topic).matches == 5
-    assert client.batch.delete_objects(memory, topic, exact=True)["results"]["successful"] == 5
-    assert client.data_object.exists(uuid_of(10), memory)
-
-    client.batch.delete_objects(memory, memory.until < datetime.now(UTC))
-    assert not client.data_object.exists(uuid_of(10), memory)
 
 
 def test_without_repairs_a_count_is_that_of_the_server(client, memory):
@@ -193,21 +191,67 @@ def real(request, server):
         yield client
 
 
+class WithDate(httpx2.HTTPTransport):
+    def __init__(self, date):
+        super().__init__()
+        self.date = date
+
+    def handle_request(self, request):
+        response = super().handle_request(request)
+        response.headers["date"] = self.date
+        return response
+
+
 @pytest.mark.parametrize(("start", "living"), [("_creationTimeUnix", [3, 4]), ("_lastUpdateTimeUnix", [1, 3, 4])])
-def test_objects_expire_by_their_timestamps(real, monkeypatch, start, living):
+def test_objects_expire_by_their_timestamps(real, start, living):
     memory = create(real, start, DAY)
     store(real, memory, range(3))
-    border = max(each["lastUpdateTimeUnix"] for each in real.data_object.iterate(memory.__collection__))
-    while time.time() * 1000 < border + 2:
-        pass
+    border = int(time.time()) + 1
+    time.sleep(4)
     store(real, memory, range(3, 5))
     real.data_object.update({"text": "tide"}, memory, uuid_of(1))
 
-    monkeypatch.setattr(time, "time_ns", lambda: (border + 1000 * DAY) * 10**6)
+    with weaviate.Client(real._connection.url, transport=WithDate(formatdate(border + DAY, usegmt=True))) as client:
+        assert sorted(numbers(select(client, memory).with_where(memory.n < 9).with_offset(0).do())) == living
+        assert numbers(client.data_object.iterate(memory)) == living
+        assert count(client.query.aggregate(memory)) == len(living)
 
-    assert sorted(numbers(select(real, memory).with_where(memory.n < 9).do())) == living
-    assert numbers(real.data_object.iterate(memory)) == living
-    assert count(real.query.aggregate(memory)) == len(living)
+
+@pytest.mark.parametrize("days", [-2, 2])
+def test_the_clock_of_the_client_does_not_count(real, monkeypatch, days):
+    memory = create(real)
+    store(real, memory, range(3), {0})
+    wrong = time.time_ns() + days * DAY * 10**9
+    monkeypatch.setattr(time, "time_ns", lambda: wrong)
+
+    assert count(real.query.aggregate(memory)) == 2
+    assert numbers(real.data_object.iterate(memory)) == [1, 2]
+    assert [real.data_object.exists(uuid_of(n), memory) for n in (0, 1)] == [False, True]
+
+
+@pytest.mark.parametrize(("key", "limit", "requests"), [(13, 1, 1), (13, None, 2), (0, 1, 2), (0, None, 2), (99, 5, 2)])
+def test_a_lookup_by_key_sends_no_filter_on_the_date(real, caplog, key, limit, requests):
+    memory = create(real)
+    store(real, memory, range(60), EXPIRED)
+    query = select(real, memory).with_where(memory.n == key)
+    query = query.with_limit(limit) if limit else query
+    query.do()
+    caplog.set_level(logging.DEBUG, "weaviate")
+
+    assert numbers(query.do()) == [key] * (key in LIVING)
+    assert caplog.text.count(" attempt ") == requests
+    assert "LessThanEqual" not in caplog.text
+
+
+@pytest.mark.parametrize("is_filtered", [False, True])
+def test_the_log_says_once_that_many_expired_objects_slow_down_a_count(real, caplog, is_filtered):
+    memory = create(real)
+    store(real, memory, range(1001), range(1000))
+    query = real.query.aggregate(memory).with_where(memory.n > 0 if is_filtered else None)
+
+    assert [count(query.copy()) for _ in range(2)] == [1, 1]
+    (line,) = [text for text in caplog.messages if "1,000 expired objects" in text]
+    assert "OBJECTS_TTL_DELETE_SCHEDULE" in line
 
 
 def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real):
@@ -218,7 +262,7 @@ def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real)
     inside = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": area}
     outside = {"operator": "Not", "operands": [inside]}
     by_name = real.query.aggregate(name).with_where(outside).with_meta_count()
-    time.sleep(1.1)
+    time.sleep(2.5)  # a count can lag a second behind
 
     assert count(real.query.aggregate(memory).with_where(outside)) == 0
     if real.get_meta()["version"].startswith("1.39"):
@@ -231,7 +275,7 @@ def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real)
 def test_a_date_without_an_index_is_named_once(real):
     memory = create(real)
     store(real, memory, range(4), {0})
-    query = select(real, memory).with_where(memory.n < 9)
+    query = select(real, memory).with_where(memory.n < 9).with_offset(0)
     query.do()
     with weaviate.Client(real._connection.url) as other:
         other.rest.schema.objects_properties_delete(memory.__collection__, "until", "filterable")

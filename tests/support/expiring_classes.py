@@ -8,6 +8,7 @@ from tests.search.program_parts import generated_class
 from tests.support.definitions import prop
 
 DAY = 86_400
+NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *", "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s"}
 
 
 def definition(start="until", seconds=0, **settings):

@@ -57,7 +57,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FOR_EACH_CLASS = ForEachClass(
-    LivingObjects,  # for all others, expired objects don't exist
+    LivingObjects,  # first, so that all others apply to its filter
     # These workarounds only warn. They come early, so that they see the user's own clauses.
     BoostThreshold,
     CappedDistance,
@@ -222,17 +222,19 @@ class QueryApi:
         rows = yield from self._rows(query.with_where(where).with_limit(limit), tenant, as_written=True)
         return dict(zip(uuids_of(rows), rows, strict=True))
 
-    def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, level: str = "") -> Flow[set[str]]:
+    def among(
+        self, name: str, tenant: str | None, uuids: Sequence[str], *, level: str = "", selected: Sequence[str] = ()
+    ) -> Flow[set[str]]:
         """Return the subset of `uuids` that exist in the class, according to one replica.
 
         With a consistency `level`, return only the uuids of objects that the server reports as consistent at that
-        level.
+        level. If the query has `selected` the date of a time to live, the server hides the expired objects.
         """
-        found = yield from self.consistency_of(name, tenant, uuids, level)
+        found = yield from self.consistency_of(name, tenant, uuids, level, selected)
         return {uuid for uuid, is_consistent in found.items() if is_consistent or not level}
 
     def consistency_of(
-        self, name: str, tenant: str | None, uuids: Sequence[str], level: str
+        self, name: str, tenant: str | None, uuids: Sequence[str], level: str, selected: Sequence[str] = ()
     ) -> Flow[dict[str, bool | None]]:
         """Map each of the `uuids` that one replica has to True if the replicas that `level` asks have the same version.
 
@@ -240,7 +242,7 @@ class QueryApi:
         """
         found: dict[str, bool | None] = {}
         while chunk := list(uuids[: self._uuids_at_once]):
-            query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(chunk))
+            query = GetQuery[Any](name, list(selected) or None, None).with_additional("id").with_where(by_uuids(chunk))
             if level:
                 query.with_additional("isConsistent").with_consistency_level(level)
             try:

@@ -1,6 +1,6 @@
 """The expired objects of a class with `filterExpiredObjects`, and the lookup of that class's time to live.
 
-`_query/workarounds/living_objects.py` applies this to queries, and `living_objects` to objects from the REST API.
+`_query/workarounds/living_objects.py` applies this to queries, and `data/expired_objects.py` to the REST API.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L939
 """
 
@@ -45,6 +45,8 @@ class Expiry(NamedTuple):
     definition: JsonObject
     start: str
     latest: int
+    doubt: int
+    """The milliseconds by which `latest` may lag behind the server's clock."""
     unconfirmed: str | None = None
     """The advice if the server's definition can't be read. The duration may then be stale, so it must hide nothing."""
 
@@ -54,8 +56,13 @@ class Expiry(NamedTuple):
         ttl = TimeToLive.hiding(definition)
         if ttl is None or ttl.is_too_long or not EXPIRED_OBJECTS.is_in(connection.apis.release):
             return None
-        now = connection.apis.local_time
-        return cls(definition, ttl.start, (time.time_ns() // 10**6 if now is None else now) - 1000 * ttl.seconds)
+        earliest, latest = connection.apis.server_time()
+        return cls(definition, ttl.start, earliest - 1000 * ttl.seconds, latest - earliest)
+
+    @property
+    def at_most(self) -> Expiry:
+        """The objects that have expired or may have."""
+        return self._replace(latest=self.latest + self.doubt, doubt=0)
 
     @property
     def dates(self) -> list[str]:
@@ -65,7 +72,7 @@ class Expiry(NamedTuple):
     @property
     def latest_date(self) -> str:
         """`latest` as the date of a filter."""
-        return (_EPOCH + timedelta(milliseconds=self.latest)).isoformat()
+        return _date(self.latest)
 
     @property
     def obstacle(self) -> str | None:
@@ -85,6 +92,12 @@ class Expiry(NamedTuple):
             return int(item[self.start.removeprefix("_")]) <= self.latest
         nanoseconds = date_nanoseconds(section(item, "properties").get(self.start))
         return nanoseconds is not None and nanoseconds <= self.latest * 10**6
+
+    def date_of(self, item: JsonObject) -> str | None:
+        """Return the date from which the time to live of an object of the REST API counts."""
+        if self.start in TIMESTAMPS:
+            return _date(int(item[self.start.removeprefix("_")]))
+        return section(item, "properties").get(self.start)
 
     def warn_if_shown(self, root: str, arguments: Mapping[str, Any], selected: Collection[str]) -> None:
         """Warn if a server can answer a query by name with expired objects.
@@ -108,6 +121,22 @@ class Expiry(NamedTuple):
         return not has_property and ("bm25" in arguments or "sort" in arguments)
 
 
+def _date(milliseconds: int) -> str:
+    return (_EPOCH + timedelta(milliseconds=milliseconds)).isoformat()
+
+
+def declared_expiry(subject: object, connection: BaseConnection) -> JsonObject | None:
+    """Return the definition of a typed class, or of a typed object's class, if its expired objects count as gone."""
+    kind = subject if isinstance(subject, type) else type(subject)
+    declared: JsonObject | None = getattr(kind, "__expiring__", None)
+    return declared if declared and connection.repairs and not _is_mock(connection) else None
+
+
+def _is_mock(connection: BaseConnection) -> bool:
+    """Return True if a mock has answered, which may expect no other requests than the plain ones."""
+    return bool(connection.apis.release) and not connection.apis.has_seen_server
+
+
 def current_expiry(
     connection: BaseConnection, name: str, declared: JsonObject, *, fresh: bool = False, max_age: float = inf
 ) -> Flow[Expiry | None]:
@@ -118,7 +147,7 @@ def current_expiry(
     time in seconds.
     """
     apis = connection.apis
-    if apis.release and not apis.has_seen_server:  # a mock has answered, and may not expect a lookup
+    if _is_mock(connection):
         return None
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)
@@ -152,7 +181,7 @@ def expiry_for(
     Another client may have lengthened the duration. So the class is read again before one of `objects` is left out.
     `objects` is None if the read also depends on objects that it has not seen. `fresh` reads the class in any case.
     """
-    declared: JsonObject | None = getattr(class_name, "__expiring__", None) if connection.repairs else None
+    declared = declared_expiry(class_name, connection)
     if class_name is None or (declared is None and connection.apis.local_time is None):
         return None
     name = class_name_of(class_name)
@@ -171,14 +200,6 @@ def expiry_for(
         Warnings.expiry_unknown(name, expiry.unconfirmed)
         warned.add((name, "unknown expiry"))
     return None
-
-
-def living_objects(
-    objects: list[JsonObject], class_name: ClassName | None, connection: BaseConnection, *, fresh: bool = False
-) -> Flow[list[JsonObject]]:
-    """Return the objects of the REST API that a read of a class may show."""
-    expiry = yield from expiry_for(class_name, connection, objects, fresh=fresh)
-    return objects if expiry is None else [item for item in objects if not expiry.covers(item)]
 
 
 def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: object) -> None:

@@ -27,6 +27,7 @@ from weaviate.data.call_options import (
 )
 from weaviate.data.call_options import ExportOptions as ExportOptions
 from weaviate.data.call_options import PageOptions as PageOptions
+from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references, check_targets
 from weaviate.data.references.crud_references import _beacons, _source
@@ -342,7 +343,8 @@ class AsyncDataObject(Generic[Usable_contra]):
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
-        return await self._connection.run(objects.create_object(body, level, data_object))
+        expiring = ExpiringClass.of(self._connection, tenant, level, data_object, class_name)
+        return await self._connection.run(objects.create_object(body, level, data_object, expiring))
 
     @overload
     async def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
@@ -454,7 +456,8 @@ class AsyncDataObject(Generic[Usable_contra]):
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
-        await self._connection.run(objects.replace_object(body, level, data_object))
+        expiring = ExpiringClass.of(self._connection, tenant, level, data_object, class_name)
+        await self._connection.run(objects.replace_object(body, level, data_object, expiring))
 
     @overload
     async def get_by_id(
@@ -1030,6 +1033,8 @@ class AsyncDataObject(Generic[Usable_contra]):
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
+        if expiring := ExpiringClass.of(self._connection, tenant, level, uuid, class_name):
+            return await self._connection.run(expiring.has(identity))
         return await self._connection.run(object_exists(identity, name, consistency_level=level, tenant=tenant))
 
     async def validate(

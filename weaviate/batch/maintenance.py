@@ -151,6 +151,7 @@ class Deletion:
             tenant=self.tenant,
             consistency_level=self.consistency_level or "QUORUM",  # the server's default for a deletion
             patience=patience,
+            deletes=True,
         )
         exact_filter = yield from patience.retry_flow(targets.exact_filter, self.class_name)
         if exact_filter is None:

@@ -476,6 +476,8 @@ class BaseConnection:
                 self._log(request, outcome, started, attempt)
             if isinstance(outcome, WeaviateConnectionError):
                 return outcome
+            if "date" in outcome.headers:
+                self.apis.last_date = outcome.headers["date"], started, self.clock()
             if LOCAL_TIME_HEADER in outcome.headers:
                 self.apis.local_time = int(outcome.headers[LOCAL_TIME_HEADER])
             if outcome.status_code not in _REDIRECTS:

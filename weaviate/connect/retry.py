@@ -5,6 +5,7 @@ from __future__ import annotations
 import random
 import threading
 import time
+from functools import lru_cache
 from typing import TYPE_CHECKING, TypeAlias
 
 from weaviate.exceptions import WeaviateConnectionError
@@ -167,6 +168,13 @@ def parse_retry_after(value: str, now: float) -> float | None:
     text = value.strip()
     if text.isascii() and text.replace(".", "", 1).isdigit():
         return float(text)
+    date = parse_http_date(text)
+    return None if date is None else max(0.0, date - now)
+
+
+@lru_cache(maxsize=1)
+def parse_http_date(text: str) -> float | None:
+    """Return the date of a header as seconds since 1970, or None if it is malformed."""
     if not text:
         return None
     from datetime import UTC
@@ -174,6 +182,6 @@ def parse_retry_after(value: str, now: float) -> float | None:
 
     try:
         date = parsedate_to_datetime(text)
-        return max(0.0, (date if date.tzinfo else date.replace(tzinfo=UTC)).timestamp() - now)
+        return (date if date.tzinfo else date.replace(tzinfo=UTC)).timestamp()
     except (ValueError, TypeError, OverflowError):
         return None

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import logging
 import time
-from math import inf
+from math import ceil, inf
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_framing_refused, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
-from weaviate.connect.retry import backoff
+from weaviate.connect.retry import backoff, parse_http_date
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
@@ -34,6 +34,9 @@ _OF_ONE_REQUEST = frozenset(
 LOCAL_TIME_HEADER = "x-weaviate-local-time"
 """The header by which local mode tells its clock, while one of its classes hides expired objects."""
 
+_DRIFT = 0.0005
+"""The fraction by which the speeds of two clocks may differ."""
+
 _LOG = logging.getLogger("weaviate")
 
 
@@ -48,6 +51,9 @@ class ServerApis:
 
     local_time: int | None = None
     """The clock of local mode at its last response, in milliseconds. None until a class there hides objects."""
+    last_date: tuple[str, float, float] | None = None
+    """The header Date of the last response, unparsed, and the client's clock at the start and end of its request."""
+    _best_date: tuple[float, float] | None = None
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self.choice: Literal["auto", "graphql", "search"] = "auto"
@@ -206,9 +212,32 @@ class ServerApis:
         """
         return stamp[0] == self._schema_changes and 0 <= self._clock() - stamp[1] < MEMORY_SECONDS
 
+    def server_time(self) -> tuple[int, int]:
+        """Return the earliest and the latest time that the server's clock can show now, in milliseconds.
+
+        A date has whole seconds. So the response that came soonest after a full second gives the earliest time, until
+        another response contradicts it. Without any date, the client's own clock stands in.
+        """
+        if self.local_time is not None:
+            return self.local_time, self.local_time
+        text, started, ended = self.last_date or ("", 0, 0)
+        if (date := parse_http_date(text)) is None:
+            own = time.time_ns() // 10**6
+            return own, own
+        now = self._clock()
+        earliest = date + (now - ended) * (1 - _DRIFT)
+        latest = date + 1 + (now - started) * (1 + _DRIFT)
+        best_date, best_ended = self._best_date or (date, ended)
+        if earliest < (by_best := best_date + (now - best_ended) * (1 - _DRIFT)) < latest:
+            earliest = by_best
+        else:
+            self._best_date = date, ended
+        return int(1000 * earliest), ceil(1000 * latest)
+
     def __getstate__(self) -> dict[str, object]:
         """Return the state to pickle, without caches and without clock times, which are invalid in another process."""
         caches: dict[str, object] = {"_by_credential": {}, "field_properties": {}, "classes_with_ttl": set()}
+        caches |= {"last_date": None, "_best_date": None}
         return {**vars(self), **caches, "_paused_until": -inf, "_graphql_off_until": -inf}
 
 

@@ -26,6 +26,7 @@ from weaviate.data.call_options import (  # noqa: TC001
 # The stubs of 0.4.0 import these two from here.
 from weaviate.data.call_options import ExportOptions as ExportOptions  # noqa: PLC0414, TC001
 from weaviate.data.call_options import PageOptions as PageOptions  # noqa: PLC0414, TC001
+from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
@@ -141,7 +142,8 @@ class DataObject(Generic[Usable_contra]):
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
-        return self._connection.run(objects.create_object(body, level, data_object))
+        expiring = ExpiringClass.of(self._connection, tenant, level, data_object, class_name)
+        return self._connection.run(objects.create_object(body, level, data_object, expiring))
 
     @overload
     def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None: ...
@@ -260,7 +262,8 @@ class DataObject(Generic[Usable_contra]):
         check_required(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         warn_of_blank_texts(self._connection, body["class"], body["properties"], data_object, class_name)
-        self._connection.run(objects.replace_object(body, level, data_object))
+        expiring = ExpiringClass.of(self._connection, tenant, level, data_object, class_name)
+        self._connection.run(objects.replace_object(body, level, data_object, expiring))
 
     @overload
     def get_by_id(
@@ -844,6 +847,8 @@ class DataObject(Generic[Usable_contra]):
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
+        if expiring := ExpiringClass.of(self._connection, tenant, level, uuid, class_name):
+            return self._connection.run(expiring.has(identity))
         return self._connection.run(object_exists(identity, name, consistency_level=level, tenant=tenant))
 
     def validate(

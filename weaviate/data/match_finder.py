@@ -7,8 +7,9 @@ from itertools import product
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import expiry_filter, expiry_property
+from weaviate._core.server_faults import EXPIRED_OBJECTS
 from weaviate._core.uuids import uuid_number, uuid_spellings
-from weaviate._query.conditions import combined, condition, lone_range, narrowed, read_whole
+from weaviate._query.conditions import combined, condition, every_object, lone_range, narrowed, read_whole
 from weaviate._query.stages import QueryApi, RightFilter
 from weaviate._server.catalog import look_up_class
 from weaviate.data.range_scan import RangeScan
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from weaviate._query.exact_texts import ExactFilter
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.data.hidden_matches import HiddenMatches
     from weaviate.types import JsonObject
 
 ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]]"
@@ -57,7 +59,7 @@ class Matches(NamedTuple):
 class MatchFinder:
     """Finds the matches of a validated filter, one range of uuids at a time.
 
-    `writes` is True if the matches are about to be updated or deleted. With `exact`, the client compares whole texts,
+    `hidden` is given if the matches are about to be updated or deleted. With `exact`, the client compares whole texts,
     and `where` is the wider filter that finds the candidates. `where=None` matches all objects.
     """
 
@@ -68,15 +70,16 @@ class MatchFinder:
         tenant: str | None,
         where: JsonObject | None,
         exact: ExactFilter | None,
-        *,
-        writes: bool,
+        hidden: HiddenMatches | None,
     ) -> None:
         self._queries = QueryApi(connection)
         self._name = name
         self._tenant = tenant
         self._where = where
         self._exact = exact
-        self._writes = writes
+        self._hidden = hidden
+        self._writes = hidden is not None
+        self._apis = connection.apis
         self._has_workarounds = connection.repairs and not connection.apis.is_local_mode
         self._may_scan = self._has_workarounds
         self._right: RightFilter | None = None
@@ -125,7 +128,9 @@ class MatchFinder:
             right = yield from self._queries.read_filter(self._name, self._tenant, where)
         if right.warning:
             warn_caller(right.warning, UserWarning)
-        return list((yield from self._queries.find(self._name, self._tenant, right.where, len(uuids))))
+        found = yield from self._queries.find(self._name, self._tenant, right.where, len(uuids))
+        hidden = (yield from self._hidden.among(right.where, set(uuids) - found.keys())) if self._hidden else ()
+        return [*found, *hidden]
 
     def _exact_matches(self, rows: dict[str, JsonObject]) -> Flow[dict[str, JsonObject | None]]:
         """Return the candidates that pass the comparison of whole texts, as a dict from uuid to None.
@@ -209,23 +214,29 @@ class MatchFinder:
 
         The flag is True if the filter has at most `limit` matches, so that the rows are complete.
         """
+        selected = [*properties, *(self._exact.selection if self._exact else ())]
+        # A server hides the objects that have expired by a date if a query selects that date, or has no filter.
+        if date := expiry_property(self._definition or {}):
+            if self._writes and not self._apis.is_local_mode:
+                where = where or read_whole(every_object())
+            else:
+                selected.append(date)
         number = 0
-        if self._exact is not None:
-            properties = [*properties, *self._exact.selection]
         if self._may_expire:
             # Queries drop expired objects after the limit is applied, so a short page may be incomplete. Counts
             # include expired objects.
             number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)
-            definition = self._definition or {}
-            if date := expiry_property(definition):
-                properties = [*properties, date]  # for `EXPIRED_OBJECTS`
-        rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, properties)
+        rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, selected)
+        is_complete = max(number, len(rows)) <= limit
         if len(rows) <= limit < number <= _SAMPLE:
             # A count can also include the old versions of one object, which no smaller range would leave out.
             with suppress(WeaviateGraphQLError):  # the server's QUERY_MAXIMUM_RESULTS may be lower
-                rows = yield from self._queries.find(self._name, self._tenant, where, number + 1, properties)
-                return rows, len(rows) <= limit
-        return rows, max(number, len(rows)) <= limit
+                rows = yield from self._queries.find(self._name, self._tenant, where, number + 1, selected)
+                is_complete = len(rows) <= limit
+        if self._hidden and is_complete and len(rows) < number and EXPIRED_OBJECTS.is_in(self._apis.release):
+            paths = [text.path for text in self._exact.texts] if self._exact else []
+            rows |= yield from self._hidden.rows(where, rows, paths)
+        return rows, is_complete and len(rows) <= limit
 
     @property
     def _may_expire(self) -> bool:
@@ -236,6 +247,8 @@ class MatchFinder:
 
         The scan is returned only if a sample shows that it is faster than sending the whole filter to the server.
         """
+        if self._writes and self._may_expire:  # queries may hide the values of expired candidates
+            return None
         if (scan := RangeScan.of(where, self._definition or {})) is None:
             return None
         try:

@@ -11,8 +11,9 @@ from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
-from weaviate._server.hidden_expiry import expiry_for, living_objects
+from weaviate._server.hidden_expiry import expiry_for
 from weaviate.connect.operations import amended, found_object
+from weaviate.data.expired_objects import living_objects
 from weaviate.data.refused_reads import read_with_fallback, unless_refused
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import TypedClass, is_object
@@ -21,7 +22,6 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
-    from weaviate._server.hidden_expiry import Expiry
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -126,7 +126,7 @@ def read_as(
     If `class_name` is a typed class, the result is an instance of that class.
     """
     found = yield from read_with_fallback(connection, read, include, tenant)
-    living = [] if found is None else (yield from living_objects([found], class_name, connection))
+    living = [] if found is None else (yield from living_objects([found], class_name, tenant, connection))
     page = yield from page_with_default_vectors(living, connection)
     return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
@@ -138,9 +138,10 @@ def list_as(
     page = yield from _list(class_name, operation, tenant, connection)
     objects: list[JsonObject] = (page or {}).get("objects") or []
     seen = None if operation.query.get("offset") else objects
-    if objects and (expiry := (yield from expiry_for(class_name, connection, seen))):
+    if objects and (yield from expiry_for(class_name, connection, seen)):
         read = partial(_list, class_name, tenant=tenant, connection=connection)
-        objects = yield from _living_page(objects, operation, read, expiry)
+        keep_living = partial(living_objects, class_name=class_name, tenant=tenant, connection=connection)
+        objects = yield from _living_page(objects, operation, read, keep_living)
     listed = yield from page_with_default_vectors(with_tenant(objects, tenant, connection), connection)
     found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):
@@ -165,14 +166,14 @@ def _living_page(
     objects: list[JsonObject],
     operation: Operation[Any],
     read: Callable[[Operation[Any]], Flow[JsonObject | None]],
-    expiry: Expiry,
+    keep_living: Callable[[list[JsonObject]], Flow[list[JsonObject]]],
 ) -> Flow[list[JsonObject]]:
     """Return the page that a list would have without the expired objects. `objects` is the page with them.
 
     The list takes no filter. So it is read from its start, with growing limits.
     """
     offset = int(cast("int | None", operation.query.get("offset")) or 0)
-    if not offset and not any(map(expiry.covers, objects)):
+    if not offset and len((yield from keep_living(objects))) == len(objects):
         return objects
     end = limit = offset + len(objects)
     most = inf
@@ -186,7 +187,7 @@ def _living_page(
             most = lower
             continue
         objects = (page or {}).get("objects") or []
-        living = [item for item in objects if not expiry.covers(item)]
+        living = yield from keep_living(objects)
         if len(living) < end and len(objects) == most:
             Warnings.page_of_expired_objects(limit)
         elif len(living) < end and len(objects) == limit:

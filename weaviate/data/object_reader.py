@@ -16,11 +16,11 @@ from weaviate._core.definitions import (
 from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
 from weaviate._server.catalog import is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
-from weaviate._server.hidden_expiry import living_objects
 from weaviate._server.patience import Patience
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
+from weaviate.data.expired_objects import living_objects
 from weaviate.data.object_messages import can_search, search_objects, with_found_vectors
 from weaviate.data.object_origin import page_with_default_vectors, typed_page, with_tenant
 from weaviate.data.tenant_list import TenantPager
@@ -40,6 +40,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
+    from weaviate.data.hidden_matches import HiddenMatches
     from weaviate.data.match_finder import MatchFinder
     from weaviate.data.reconciliation import Reconciliation
     from weaviate.gql.argument_checker import Where
@@ -114,7 +115,7 @@ class ObjectReader:
         self._is_exact = check_type(exact, bool, "exact")
         self._exact: ExactFilter | None = None
         self._definition: JsonObject | None = None
-        self._writes = False
+        self._hidden: HiddenMatches | None = None  # only a write has them
         self._properties = None if properties is None else _property_names(properties)
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._has_only_uuids = False
@@ -232,7 +233,7 @@ class ObjectReader:
             return None
         from weaviate.data.match_finder import MatchFinder
 
-        return MatchFinder(self._connection, self.name, self.tenant, self.candidates, self._exact, writes=self._writes)
+        return MatchFinder(self._connection, self.name, self.tenant, self.candidates, self._exact, self._hidden)
 
     @cached_property
     def _reconciliation(self) -> Reconciliation | None:
@@ -301,9 +302,11 @@ class ObjectReader:
 
     def _living(self, objects: list[JsonObject]) -> Flow[list[JsonObject]]:
         """Leave out the expired objects of a typed class. For a class name, only a filter does that."""
-        has_rule = isinstance(self.class_name, type) or (self._where is None and not self._writes)
+        has_rule = isinstance(self.class_name, type) or (self._where is None and self._hidden is None)
         class_name = self.class_name if has_rule else None
-        living = yield from living_objects(objects, class_name, self._connection, fresh=not self._knows_expiry)
+        living = yield from living_objects(
+            objects, class_name, self.tenant, self._connection, fresh=not self._knows_expiry
+        )
         self._knows_expiry = True
         return living
 
@@ -411,7 +414,7 @@ class WriteTargets(ObjectReader):
     """Reads the uuids of the objects that a delete or an update is about to change, in ascending order.
 
     Each range of uuids is read once, before its objects are changed. So pagination stays correct whether or not the
-    changed objects still match the filter.
+    changed objects still match the filter. Expired objects are included.
     """
 
     def __init__(
@@ -424,8 +427,10 @@ class WriteTargets(ObjectReader):
         tenant: str | None,
         consistency_level: str | None,
         patience: Patience,
+        deletes: bool = False,
     ) -> None:
         from weaviate._query.conditions import conditions
+        from weaviate.data.hidden_matches import HiddenMatches
 
         super().__init__(
             connection,
@@ -439,7 +444,7 @@ class WriteTargets(ObjectReader):
             patience=patience,
         )
         self.read_only_uuids()
-        self._writes = True
+        self._hidden = HiddenMatches(connection, self.name, tenant, self._where, deletes=deletes)
         self.reads_ahead = any(len(each["path"]) > 1 for each in conditions(self._where))
         """True if all uuids are read before the first write.
 
@@ -452,6 +457,15 @@ class WriteTargets(ObjectReader):
         while (self.reads_ahead or not self._pages) and (page := (yield from self.next_page())):
             self._pages.append(" ".join(item["id"] for item in page))
         return self._pages.popleft().split() if self._pages else []
+
+    def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
+        from weaviate.data.match_finder import MatchFinder
+
+        page = yield from super()._read_all(part, columns)
+        if not self._pager.hides_expired:
+            return page
+        self._finder = MatchFinder(self._connection, self.name, self.tenant, None, None, self._hidden)
+        return (yield from self._read_matches(part, self._finder, columns))
 
 
 # The pages of `data_object.iterate`: the objects of a class or of a filter, in the order of their uuids.

@@ -17,7 +17,8 @@ from weaviate._server.objects import get_object, is_stored, scoped
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import decode_object, expect, object_or_none
+from weaviate.data.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate.data.object_origin import mark_stored
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException
 from weaviate.types import TypedClass, is_list_or_tuple
@@ -258,19 +259,27 @@ def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
 # Flows
 
 
-def create_object(body: JsonObject, consistency_level: str | None, data_object: object = None) -> Flow[str]:
+def create_object(
+    body: JsonObject, consistency_level: str | None, data_object: object = None, expiring: ExpiringClass | None = None
+) -> Flow[str]:
     """Create an object and return its uuid. If `data_object` is of a typed class, record the uuid on it.
 
     Raises `ObjectAlreadyExistsException` if the uuid is taken. If the request was retried, an earlier attempt may have
-    stored the object. So after a retry, the call succeeds if the stored object equals `body`.
+    stored the object. So after a retry, the call succeeds if the stored object equals `body`. In an `expiring` class,
+    an expired object gives up its uuid.
     """
     body = yield from fit_vectors(body)
-    response = yield from _write(operations.objects_create.build(body=body, consistency_level=consistency_level), body)
-    if response.status_code >= 400 and "id" in body and is_uuid_taken(response.text, body["id"]):
+    operation = operations.objects_create.build(body=body, consistency_level=consistency_level)
+    response = yield from _write(operation, body)
+    try:
+        if expiring and _is_taken(response, body) and (yield from expiring.make_room(body["id"])):
+            response = yield from _write(operation, body)
+    except ExpiredObjectError as error:
+        raise _already_exists(body["id"], str(error)) from error.__cause__
+    if _is_taken(response, body):
         if response.attempts == 1 or not (yield from is_stored(body, consistency_level)):
-            error = ObjectAlreadyExistsException(body["id"])  # its text is the uuid, as in v3
-            error.add_note("To change the object with this uuid, use data_object.update or data_object.replace.")
-            raise error
+            note = "To change the object with this uuid, use data_object.update or data_object.replace."
+            raise _already_exists(body["id"], f"{note} It is not known to have expired." if expiring else note)
         uuid = body["id"]
     else:
         created = decode_object(expect(response, "Create object", 200), "Create object")
@@ -279,6 +288,16 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
             raise ResponseCannotBeDecodedException("Create object", response)
     mark_stored(data_object, uuid, body.get("tenant"))
     return str(uuid)
+
+
+def _is_taken(response: Response, body: JsonObject) -> bool:
+    return response.status_code >= 400 and "id" in body and is_uuid_taken(response.text, body["id"])
+
+
+def _already_exists(uuid: str, note: str) -> ObjectAlreadyExistsException:
+    error = ObjectAlreadyExistsException(uuid)  # its text is the uuid, as in v3
+    error.add_note(note)
+    return error
 
 
 def _write(operation: Operation[Any], body: JsonObject) -> Flow[Response]:
@@ -321,7 +340,9 @@ def update_object(
     mark_stored(data_object, uuid, body.get("tenant"))
 
 
-def replace_object(body: JsonObject, consistency_level: str | None, data_object: object = None) -> Flow[None]:
+def replace_object(
+    body: JsonObject, consistency_level: str | None, data_object: object = None, expiring: ExpiringClass | None = None
+) -> Flow[None]:
     """Replace an object. If `data_object` is a typed object that was read, keep its user-provided vectors."""
     class_name, uuid = body["class"], body["id"]
     if typed := typed_object(data_object):
@@ -335,6 +356,8 @@ def replace_object(body: JsonObject, consistency_level: str | None, data_object:
     )
     _expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
     mark_stored(data_object, uuid, body.get("tenant"))
+    if expiring:
+        yield from expiring.warn_if_still_expired(object_or_none(response) or {})
 
 
 def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[JsonObject]:

@@ -53,6 +53,11 @@ class TenantPager(Pager):
         self._refusal: UnexpectedStatusCodeException | None = None
         self._definition: JsonObject | None = None
 
+    @property
+    def hides_expired(self) -> bool:
+        """True if the pages are known to lack the expired objects, because they come from queries."""
+        return expiry_filter(self._definition or {}) is not None
+
     def page(self, after: str, include: str | None = None, *, most: int | None = None) -> Flow[list[JsonObject]]:
         """Return the page of objects after the uuid `after`. Only the last page has fewer objects than the limit."""
         if (refusal := self._refusal) is None:
@@ -76,7 +81,7 @@ class TenantPager(Pager):
         """Return the objects with these uuids, which must be sorted. Objects that no longer exist are left out."""
         if self._refusal is None:
             return super().listed(uuids, include)
-        return _get_each(self._connection, self.class_name, self.tenant, uuids, include)
+        return get_each(self._connection, self.class_name, self.tenant, uuids, include)
 
     def _by_queries(self, after: str, limit: int, include: str | None) -> Flow[list[JsonObject]]:
         if (whole := (yield from self._by_message(after, limit, include))) is not None:
@@ -130,7 +135,7 @@ class TenantPager(Pager):
 def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any], class_name: ClassName) -> Flow[JsonObject]:
     """Emulate the REST list of objects with a query and single-object reads. `arguments` are its query parameters."""
     uuids = yield from _find_uuids(connection, arguments, getattr(class_name, "__expiring__", None))
-    objects = yield from _get_each(connection, arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
+    objects = yield from get_each(connection, arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
     return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
 
 
@@ -159,9 +164,10 @@ def _find_uuids(
     return uuids_of(answer["data"]["Get"][name])
 
 
-def _get_each(
+def get_each(
     connection: BaseConnection, name: str, tenant: str | None, uuids: Sequence[str], include: str | None
 ) -> Flow[list[JsonObject]]:
+    """Read each object with its own request. Objects that don't exist are left out."""
     reads = [partial(get_object, uuid, name, tenant=tenant) for uuid in uuids]
     flows = [when_loaded(name, read_with_fallback(connection, read, include, tenant)) for read in reads]
     found = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import references_of
+from weaviate._core.definitions import references_of, section
 from weaviate._query.class_stage import check_request
 from weaviate._query.conditions import (
     by_uuids,
@@ -15,34 +15,51 @@ from weaviate._query.conditions import (
     condition,
     conditions,
     listed,
+    lone_range,
     narrowed,
+    no_object,
+    operators_in,
     property_of,
+    read_whole,
     sort_key,
 )
-from weaviate._query.look_ups import UUID, uuids_of
+from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate._query.staged_query import INVALID_QUERY, StagedQuery, answer_to
 from weaviate._query.workaround import Workaround, rows_of
+from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
-from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all
+from weaviate.exceptions import WeaviateConnectionError, WeaviateGraphQLError
+from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all, has_threshold
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
+    from collections.abc import Generator
+
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.staged_query import StageFlow
     from weaviate._query.workaround import WorkaroundFlow
+    from weaviate.connect.flow import FlowStep
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
-_OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"nearObject", "nearVector"}
+_OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"bm25", "nearObject", "nearVector", "sort", "where"}
+
+_MISCOUNTED = frozenset({"IsNull", "WithinGeoRange"})
+"""The operators for which a count without workarounds can be too low."""
+
+_MANY_EXPIRED = FEW
+_COST = "cost of expiry"
 
 
 class LivingObjects(Workaround):
-    """Restrict a query to the objects that have not expired, so that no later workaround meets an expired one.
+    """Restrict a query to the objects that have not expired.
 
     Symptom: the server hides expired objects only after it has chosen the page, only if it has loaded their date, and
     never from aggregates or from the hits of groups.
-    Remedy: add the filter `Not (date <= now - duration)`, which keeps the objects without a date. A query by name gets
-    it only where the client reads the class definition anyway, or ranks to a depth.
-    Cost: a cached lookup of the class definition, and the server reads the index entries of the expired objects.
+    Remedy: ask for a first page with its date and some spare objects. If it may lack living objects, and for other
+    queries, add the filter `Not (date <= now - duration)`, which keeps the objects without a date. A query by name gets
+    the remedy only where the client reads the class definition anyway, or ranks to a depth.
+    Cost: a cached lookup of the class definition, and a count for a short page. For the filter, the server reads the
+    index entries of all expired objects.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
     """
 
@@ -74,27 +91,87 @@ class LivingObjects(Workaround):
                 return (yield from rows_of(request))
             # The server drops expired objects from the page. Later workarounds must expect that, as in a query by name.
             return (yield from self._without_filter(replace(request, declared=None), expiry))
-        if request.where is None and request.kind == "Get":
-            return (yield from self._get_all(request, expiry))
+        if request.declared and "nearObject" in request.arguments:
+            yield from self._check_near_object(request, expiry)
+        if request.kind == "Get":
+            return (yield from self._get(request, expiry))
         if request.where is None and not request.searches:
             return (yield from self._aggregate_all(request, expiry))
-        return (yield from rows_of(_filtered(request, expiry)))
+        return (yield from self._with_filter(request, expiry))
 
-    def _get_all(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
-        """Answer a `Get` without a filter. A filter would slow down a vector search, and change the order of a list."""
-        rows = None
-        is_first_page = request.arguments.keys() <= _OF_FIRST_PAGES and not request.calls_models
-        if is_first_page and request.limit and request.limit <= MOST_RESULTS and not self.server.is_retry:
-            spare = request.selecting(expiry.dates).changed(limit=min(request.limit * 3 // 2 + 2, MOST_RESULTS))
-            if len(rows := (yield from rows_of(spare))) >= request.limit:
-                return rows[: request.limit]
+    def _check_near_object(self, request: ClassRequest, expiry: Expiry) -> StageFlow[None]:
+        """Raise for a search that starts from an expired object, as the server does for a deleted one."""
+        near = section(request.arguments, "nearObject")
+        *owner, uuid = str(near.get("id") or near.get("beacon")).removeprefix("weaviate://localhost/").split("/")
+        if owner not in ([], [request.class_name], [expiry.definition["class"]]):
+            return
+        where = by_uuids([uuid.lower()])
+        is_shown = yield from self.server.rows(_hiding_selection(expiry), where=where, limit=1)
+        if not is_shown and (yield from self.server.count(where)):
+            message = f"nearObject: vector not found, because the object {uuid} of {request.class_name} has expired"
+            raise WeaviateGraphQLError([{"message": message}])
+
+    def _get(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
+        """Answer a `Get`, if possible without the filter. A list never gets it, because it would change the order."""
+        is_first_page = _is_free_first_page(request) and not self.server.is_retry
+        if is_first_page and (rows := (yield from self._unfiltered_page(request, expiry))) is not None:
+            return rows
         if not request.arguments.keys() <= _OF_LISTS:
-            return (yield from rows_of(_filtered(request, expiry)))
+            # The filter can lag a second behind the server's clock, so spare objects help here too.
+            sent = _with_spares(request, expiry, 2, 100) if is_first_page else request
+            rows = yield from self._with_filter(sent, expiry)
+            return rows[: request.limit] if is_first_page else rows
         if "after" in request.arguments and (request.offset or not request.limit):  # the server rejects it
             return (yield from rows_of(request))
-        if expired := (yield from self.server.count(_expired(expiry))):
-            return (yield from rows_of((yield from self._listed(request, expiry, expired))))
-        return (yield from rows_of(request)) if rows is None else rows
+        if expired := (yield from self._count_expired(expiry.at_most)):
+            request = yield from self._listed(request, expiry, expired)
+        return (yield from rows_of(request))
+
+    def _unfiltered_page(
+        self, request: ClassRequest, expiry: Expiry
+    ) -> Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]:
+        """Return a first page from which the server has dropped the expired objects, or None if it may lack others."""
+        # Later workarounds must expect short pages, as in a query by name.
+        plain = replace(_in_order_of_later_pages(request), declared=None)
+        size = request.limit or DEFAULT_LIMIT
+        first = _with_spares(plain, expiry, 1.5, 2)
+        rows = yield from rows_of(first)
+        if len(rows := rows[: request.limit]) == size:
+            return rows
+        matches = (yield from self.server.count(request.where)) if _ranks_all_matches(request) else None
+        if matches is not None and matches <= (first.limit or len(rows) or 1):
+            return rows
+        if request.limit is None:  # the size of the page is a setting of the server
+            if matches is None or matches > DEFAULT_LIMIT:
+                return None
+            whole = yield from rows_of(first.changed(limit=matches))
+            return rows if len(whole) == len(rows) else None
+        if matches is None and 2 * len(rows) < size:  # the search has probably no more results
+            return None
+        second = _with_spares(plain, expiry, 4, 20)
+        rows = yield from rows_of(second)
+        has_all = matches is not None and matches <= (second.limit or 0)
+        return rows[:size] if has_all or len(rows) >= size else None
+
+    def _with_filter(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
+        """Send a request with the filter. Until the log has named its cost, count the expired objects once a minute."""
+        rows = yield from rows_of(_filtered(request, expiry))
+        catalog, key = Catalog.of(self.server.connection), (request.class_name, _COST)
+        if not (key in catalog.warned or catalog.recall(key).is_current or catalog.apis.is_local_mode):
+            catalog.keep(key, value=True)
+            with suppress(LookUpError, WeaviateConnectionError):
+                yield from self._count_expired(expiry)
+        return rows
+
+    def _count_expired(self, expiry: Expiry) -> StageFlow[int]:
+        number = yield from self.server.count(_expired(expiry))
+        if number >= _MANY_EXPIRED:
+            text = (
+                f"{number:,} expired objects wait for their deletion, and slow down counts and some other queries. "
+                "Let the server delete them more often, with its setting OBJECTS_TTL_DELETE_SCHEDULE."
+            )
+            self.server.say_once(_COST, text, is_warning=False)
+        return number
 
     def _listed(self, request: ClassRequest, expiry: Expiry, expired: int) -> StageFlow[ClassRequest]:
         """Return a request for a page of a list or a cursor, which is in the order of the uuids."""
@@ -102,7 +179,7 @@ class LivingObjects(Workaround):
         ordered = request.changed(after=None, sort=[sort_key("_id")])
         end = request.offset + (request.limit or DEFAULT_LIMIT)
         for size in sorted({end + min(end, expired), end + expired}):
-            rows, limit = yield from self.server.first_rows(" ".join([*expiry.dates, UUID]), size, after=after)
+            rows, limit = yield from self.server.first_rows(_hiding_selection(expiry), size, after=after)
             if len(rows) >= end or limit == end + expired:
                 page = by_uuids(uuids_of(rows[request.offset : end]))
                 return ordered.changed(where=page, offset=0 if "offset" in request.arguments else None)
@@ -114,12 +191,12 @@ class LivingObjects(Workaround):
         names = {each.name for each in request.fields} - {"__typename"}
         if names == {"meta"} and "groupBy" not in request.arguments:
             rows = yield from rows_of(request)
-            expired = yield from self.server.count(_expired(expiry))
+            expired = yield from self._count_expired(expiry)
             for row in rows:
                 for meta, key in request.count_keys:
                     row[meta][key] = max(0, (row[meta][key] or 0) - expired)
             return rows
-        if not (yield from self.server.count(_expired(expiry))):
+        if not (yield from self._count_expired(expiry)):
             return (yield from rows_of(request))
         names.update(listed(request.arguments.get("groupBy")))
         if names.isdisjoint(item["name"] for item in references_of(expiry.definition)):
@@ -171,6 +248,40 @@ def _reads_class_anyway(request: ClassRequest) -> bool:
     """Return True for a search within a distance, and for groups of keywords. The client completes these itself."""
     has_groups = "groupBy" in request.arguments and not request.arguments.keys().isdisjoint({"bm25", "hybrid"})
     return request.kind == "Get" and (has_groups or asks_for_all(request.arguments))
+
+
+def _is_free_first_page(request: ClassRequest) -> bool:
+    """Return True for a first page that calls no model, and whose results a higher limit only extends."""
+    if not request.arguments.keys() <= _OF_FIRST_PAGES or request.calls_models or (request.keys and request.searches):
+        return False
+    if "limit" not in request.arguments:
+        return _ranks_all_matches(request)
+    return 0 < request.arguments["limit"] <= MOST_RESULTS
+
+
+def _ranks_all_matches(request: ClassRequest) -> bool:
+    """Return True if a count of a request's filter tells from how many objects the server chooses the page."""
+    is_narrowed = has_threshold(request.arguments) or not request.arguments.keys().isdisjoint({"after", "bm25"})
+    return not is_narrowed and _MISCOUNTED.isdisjoint(operators_in(request.where))
+
+
+def _in_order_of_later_pages(request: ClassRequest) -> ClassRequest:
+    """Return a request whose results are in the same order as with the filter, which the later pages get."""
+    if lone_range(request.where):  # the server would read only its lowest values
+        return request.changed(where=read_whole(request.where))
+    if request.keys and request.where is None:  # any filter changes the order of ties
+        return request.changed(where=combined("Not", no_object()))
+    return request
+
+
+def _with_spares(request: ClassRequest, expiry: Expiry, factor: float, more: int) -> ClassRequest:
+    """Return a request whose expired results the server drops. A limit is raised by `factor`, and then by `more`."""
+    limit = request.limit and min(int(request.limit * factor) + more, MOST_RESULTS)
+    return request.selecting(expiry.dates).changed(limit=limit)
+
+
+def _hiding_selection(expiry: Expiry) -> str:
+    return " ".join([*expiry.dates, UUID])
 
 
 def _expired(expiry: Expiry) -> JsonObject:

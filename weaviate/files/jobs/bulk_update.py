@@ -270,7 +270,7 @@ class _Update:
         self._rows = rows
         self._start = start
         level = arguments.consistency_level
-        self._changes = Changes(rows, arguments.tenant, level, UuidLookUp(connection, level, patience))
+        self._changes = Changes(connection, rows, arguments.tenant, level, UuidLookUp(connection, level, patience))
         self._name = class_name_of(arguments.class_name)
         self._lanes = [_Lane() for _ in range(arguments.parallel)]
         self._pacer = Pacer()
@@ -376,6 +376,8 @@ class _Update:
     def _turn(self, changes: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
         """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
         rate = None if self._arguments.dry_run else self._arguments.settings.objects_per_minute
+        if any(change.expiring for change in changes):
+            changes = yield from self._connection.steps(self._changes.find_living(changes))
         for change in changes:
             if rate is not None:
                 yield Pause(self._pacer.reserve(60 / rate, self._connection.clock(), math.inf))

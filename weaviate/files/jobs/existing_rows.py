@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 class ExistingRows:
     """Drops the rows whose uuid existed before the import started, for `if_exists="skip"`.
 
-    A row whose uuid was first stored by this import is kept, and replaces the earlier row as usual.
+    A row whose uuid was first stored by this import is kept, and replaces the earlier row as usual. For a typed class,
+    an expired object does not exist.
     """
 
     def __init__(self, look_up: UuidLookUp) -> None:
@@ -32,7 +33,7 @@ class ExistingRows:
     def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
         """Look up the uuids of the rows, and return the parts (chunks of rows) without the rows that already exist."""
         wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
-        existing = yield from self._look_up.find(wanted)
+        existing = yield from self._look_up.find(wanted, only_living=True)
         for destination, found in existing.items():
             if destination in self._sent:
                 uuids = list(found)

@@ -12,6 +12,7 @@ Rows are read as in an import, with these differences:
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -23,9 +24,11 @@ from weaviate._server.error_texts import EXISTS, is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import expect
+from weaviate.connect.transport import Response
 from weaviate.data import object_origin, objects
+from weaviate.data.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate.data.user_models import check_required, is_pydantic, model_properties
-from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
+from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.files.import_report import Note
 from weaviate.files.jobs.kept_vectors import KeptVectors
 from weaviate.files.sources.base_source import ROW_ERRORS
@@ -38,6 +41,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from weaviate.classes.record import Model
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.exceptions import HasStatusAndBody
     from weaviate.files.jobs.row_import import RowImport
@@ -50,7 +54,8 @@ class Change(NamedTuple):
     """The patch for one object, and the references to replace.
 
     `number` is the zero-based index of the row or match. `creation` is the body that an upsert sends if the object does
-    not exist. `error` is set if the row in `body` can't be sent.
+    not exist. `error` is set if the row in `body` can't be sent. `expiring` is set in an upsert whose object may
+    have expired.
     """
 
     number: int
@@ -61,6 +66,7 @@ class Change(NamedTuple):
     error: Exception | None = None
     line: int | None = None
     size: int = 0
+    expiring: ExpiringClass | None = None
 
     @property
     def is_empty(self) -> bool:
@@ -80,7 +86,10 @@ class Changes:
     tenant. `level` is the consistency level.
     """
 
-    def __init__(self, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp) -> None:
+    def __init__(
+        self, connection: BaseConnection, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp
+    ) -> None:
+        self._connection = connection
         self._request = rows.request
         self._tenant = tenant
         self._level = level
@@ -107,6 +116,10 @@ class Changes:
                 place = {"class": self._request.class_name, "id": read.entries[position][1]}
                 body = place | {"tenant": self._request.tenant, "properties": given}
                 change = Change(number, body, {}, error=error)
+            if self._request.creates:
+                subjects = self._request.given_class, change.typed
+                expiring = ExpiringClass.of(self._connection, change.body.get("tenant"), self._level, *subjects)
+                change = change._replace(expiring=expiring)
             found.append(change._replace(line=part.lines[position]) if part.lines else change)
         return found
 
@@ -235,20 +248,50 @@ class Changes:
             self._check_names(body["properties"], is_closed=True)
         return body
 
+    def find_living(self, changes: list[Change]) -> Flow[list[Change]]:
+        """Return the changes, without `expiring` where one query for all of them shows that the object lives."""
+        living: set[tuple[ExpiringClass | None, str]] = set()
+        for expiring in {change.expiring for change in changes if change.expiring}:
+            uuids = [change.body["id"] for change in changes if change.expiring == expiring]
+            with suppress(WeaviateBaseError):  # each object is then read alone
+                shown = yield from expiring.shown(uuids)
+                living.update((expiring, uuid) for uuid in shown)
+        return [
+            each._replace(expiring=None) if (each.expiring, each.body["id"]) in living else each for each in changes
+        ]
+
+    def _make_room(self, change: Change, *, dry_run: bool = False) -> Flow[bool]:
+        """Remove an expired object that is in the way of an upsert. Return True if the uuid is known to be free."""
+        if change.expiring is None:
+            return False
+        try:
+            return (yield from change.expiring.make_room(change.body["id"], dry_run=dry_run))
+        except ExpiredObjectError:
+            if not change.expiring.is_renewed_by(change.body["properties"]):
+                raise
+            return False
+
     def apply(self, change: Change) -> Flow[bool]:
         """Patch an object, or create it in an upsert. Return True if it was created. The operation is idempotent."""
+        if (yield from self._make_room(change)):
+            yield from self._check_missing(change.body, Response(404))
+        elif (yield from self._patch(change)):
+            return False
+        try:
+            yield from objects.create_object(self._creation(change), self._level, change.typed)
+        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
+            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
+            return False
+        return True
+
+    def _patch(self, change: Change) -> Flow[bool]:
+        """Patch an object. Return False if it is missing, and an upsert should create it."""
         try:
             yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
         except UnexpectedStatusCodeException as error:
             if not (self._request.creates and (error.status_code == 404 or is_tenant_missing(str(error)))):
                 raise
             yield from self._check_missing(change.body, error.response)
-        else:
-            return False
-        try:
-            yield from objects.create_object(self._creation(change), self._level, change.typed)
-        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
-            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
             return False
         return True
 
@@ -262,6 +305,9 @@ class Changes:
         response = yield operations.objects_class_head.build(
             body["class"], body["id"], consistency_level=self._level, tenant=body.get("tenant")
         )
+        if response.status_code in EXISTS and (yield from self._make_room(change, dry_run=True)):
+            self._creation(change)
+            return True
         creates_tenants = section(self._definition or {}, "multiTenancyConfig").get("autoTenantCreation")
         is_missing = response.status_code == 404 or bool(
             response.status_code == 422 and creates_tenants and "tenant" in body

@@ -16,6 +16,7 @@ from __future__ import annotations
 import logging
 from contextlib import suppress
 from functools import cached_property, partial
+from itertools import compress
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import replication_factor
@@ -27,6 +28,7 @@ from weaviate._server.replicas import ComparisonRefusedError, ReplicasUnknownErr
 from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
+from weaviate.data.expired_objects import ExpiringClass
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -71,18 +73,25 @@ class UuidLookUp:
         self._patience = patience or Patience(connection, "the import")
         self._may_read = self._may_query = self._may_compare = True
 
-    def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
-        """Return the wanted uuids that exist, for each destination (a class and a tenant)."""
+    def find(
+        self, wanted: Iterable[tuple[Destination, Iterable[str]]], *, only_living: bool = False
+    ) -> Flow[dict[Destination, set[str]]]:
+        """Return the wanted uuids that exist, for each destination (a class and a tenant).
+
+        `only_living` leaves out the expired objects of a typed class.
+        """
         found: dict[Destination, set[str]] = {}
         for destination, some in wanted:
             found.setdefault(destination, set()).update(some)
         for destination, uuids in found.items():
             if uuids:
+                model = destination.plan.request.given_class if only_living else None
                 found[destination] = yield from self._existing(
                     destination.class_name,
                     destination.tenant,
                     sorted(uuids),
                     asks_replicas=self._has_replicas(destination),
+                    expiring=ExpiringClass.of(self._connection, destination.tenant, self._level, model),
                 )
         return found
 
@@ -139,7 +148,15 @@ class UuidLookUp:
         definition = destination.plan.definition
         return self._level != "ONE" and (definition is None or replication_factor(definition) > 1)
 
-    def _existing(self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool) -> Flow[set[str]]:
+    def _existing(
+        self,
+        name: str,
+        tenant: str | None,
+        uuids: list[str],
+        *,
+        asks_replicas: bool,
+        expiring: ExpiringClass | None = None,
+    ) -> Flow[set[str]]:
         """Return the uuids that exist. Uses a query, and falls back to HEAD requests.
 
         With `asks_replicas`, the answer holds at the consistency level. Otherwise it may come from one replica.
@@ -148,17 +165,34 @@ class UuidLookUp:
         found = None
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
-                query = partial(self._agreed if asks_replicas else self._queries.among, name, tenant, uuids)
+                dates = (yield from expiring.dates()) if expiring else []
+                among = self._agreed if asks_replicas else self._queries.among
+                query = partial(among, name, tenant, uuids, selected=dates)
                 found = yield from self._patience.retry_flow(query, name)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
             self._may_query = getattr(error, "status_code", None) != 403
         if found is None:
-            return (yield from self._one_by_one(name, tenant, uuids))
-        rest = [uuid for uuid in uuids if uuid not in found] if asks_replicas else []
-        for start in range(0, len(rest), _UUIDS_PER_DRY_RUN):
-            some = rest[start : start + _UUIDS_PER_DRY_RUN]
+            found = set[str]()
+            stored = yield from self._one_by_one(name, tenant, uuids)
+        else:
+            rest = [uuid for uuid in uuids if uuid not in found] if asks_replicas else []
+            stored = yield from self._stored_on_replicas(name, tenant, rest)
+        if expiring and stored:
+            stored = yield from self._patience.retry_flow(partial(self._living, expiring, name, sorted(stored)), name)
+        return found | stored
+
+    def _living(self, expiring: ExpiringClass, name: str, uuids: list[str]) -> Flow[set[str]]:
+        """Read stored objects, and return the uuids of those that have not expired."""
+        flows = [when_loaded(name, expiring.has(uuid)) for uuid in uuids]
+        return set(compress(uuids, (yield from concurrently(flows, _REQUESTS_AT_ONCE))))
+
+    def _stored_on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        """Return the uuids that are stored at the consistency level, of those that a query has not found."""
+        found = set[str]()
+        for start in range(0, len(uuids), _UUIDS_PER_DRY_RUN):
+            some = uuids[start : start + _UUIDS_PER_DRY_RUN]
             on_replicas = yield from self._on_replicas(name, tenant, some)
             if on_replicas is None:
                 found |= yield from self._one_by_one(name, tenant, some)
@@ -176,14 +210,16 @@ class UuidLookUp:
             # The response to HEAD has no text. Its usual cause is a replica that has just stopped.
             raise ReplicasUnknownError(f"too few replicas of {name} answer: {error}", may_pass=True) from None
 
-    def _agreed(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+    def _agreed(
+        self, name: str, tenant: str | None, uuids: Sequence[str], *, selected: Sequence[str]
+    ) -> Flow[set[str]]:
         """Return the uuids that a query finds, except those of objects that differ between the replicas."""
         try:
-            found = yield from self._queries.consistency_of(name, tenant, uuids, self._level or "QUORUM")
+            found = yield from self._queries.consistency_of(name, tenant, uuids, self._level or "QUORUM", selected)
         except WeaviateGraphQLError as error:
             if not has_no_replicas(str(error)):  # without its definition, any class may have replicas
                 raise
-            return (yield from self._queries.among(name, tenant, uuids))
+            return (yield from self._queries.among(name, tenant, uuids, selected=selected))
         return {uuid for uuid, is_consistent in found.items() if is_consistent is not False}
 
     def _on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:

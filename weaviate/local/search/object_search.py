@@ -114,7 +114,7 @@ class ObjectSearch:
     def is_uuid_lookup(self, returned: ReturnedNames, start: str) -> bool:
         """Return True if a query only asks which uuids are taken, and a server would not load the date `start` for it.
 
-        An import skips the row of an expired object, so local mode must find that object too.
+        An import by name skips the row of an expired object, so local mode must find that object too.
         """
         properties = self.collection.properties.keys()
         is_by_uuids = property_of(self.arguments.get("where")) in {"_id", "id"}

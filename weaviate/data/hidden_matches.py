@@ -1,0 +1,104 @@
+"""Finds the expired matches of a delete or an update, which are still stored although queries hide them.
+
+The dry run of a batch delete lists their uuids, and the REST API returns their properties.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import has_tenants, section
+from weaviate._query.conditions import conditions, listed, property_of
+from weaviate._query.stages import QueryApi
+from weaviate._server.catalog import Catalog
+from weaviate._server.replicas import ComparisonRefusedError
+from weaviate.data.reconciliation import matches_on_replicas
+from weaviate.data.tenant_list import get_each
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+class HiddenMatches:
+    """The matches of one write that queries don't return. `where` is the user's filter."""
+
+    def __init__(
+        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, *, deletes: bool
+    ) -> None:
+        self._connection = connection
+        self._name = name
+        self._tenant = tenant
+        # The workarounds for such a filter can't check hidden objects. To delete one too early does no harm.
+        self._is_unchecked = not (deletes or connection.apis.is_local_mode) and any(
+            map(_needs_check, conditions(where))
+        )
+        self._last_found: set[str] = set()
+
+    def rows(
+        self, where: JsonObject | None, shown: Collection[str], paths: Sequence[list[str]]
+    ) -> Flow[dict[str, JsonObject]]:
+        """Return the matches besides those `shown`, by uuid, or warn if they can't be listed.
+
+        Each row has the form of a query's, with the values at the `paths` of a filter.
+        """
+        if self._is_unchecked:
+            advice = "The client can't check them against IsNull, len() or a geo filter: use another filter"
+        else:
+            advice = "To find them, your role needs the permission delete_data, and no shard may be read-only"
+            with suppress(ComparisonRefusedError):
+                self._last_found = (yield from self._stored_matches(where)).difference(shown)
+                if all(self._last_found):
+                    return (yield from self._read(self._name, self._tenant, sorted(self._last_found), paths))
+        number = yield from QueryApi(self._connection).count(self._name, self._tenant, where, as_written=True)
+        if number > len(shown):
+            Warnings.expired_matches_left(self._name, count_text(number - len(shown)), advice)
+        return {}
+
+    def among(self, where: JsonObject, uuids: Collection[str]) -> Flow[set[str]]:
+        """Return the `uuids` that the last call of `rows` has found, and that match another filter too."""
+        hidden = self._last_found.intersection(uuids)
+        return hidden and hidden & (yield from self._stored_matches(where))
+
+    def _stored_matches(self, where: JsonObject | None) -> Flow[set[str]]:
+        """Return the uuids of all matches. A read-only shard has "" in place of its uuids."""
+        matches = matches_on_replicas(self._connection, self._name, self._tenant, where, "ONE")
+        found = set[str]()
+        while (part := (yield from matches.next_part())) is not None:
+            found.update(part.uuids)
+        return found
+
+    def _read(
+        self, name: str, tenant: str | None, uuids: list[str], paths: Sequence[list[str]]
+    ) -> Flow[dict[str, JsonObject]]:
+        if not paths:
+            return {uuid: {} for uuid in uuids}
+        rows: dict[str, JsonObject] = {}
+        for item in (yield from get_each(self._connection, name, tenant, uuids, None)):
+            stored = section(item, "properties")
+            row: JsonObject = {path[0]: stored.get(path[0]) for path in paths if len(path) == 1}
+            for reference, target in sorted({(path[0], path[1]) for path in paths if len(path) > 1}):
+                rest = [path[2:] for path in paths if path[:2] == [reference, target]]
+                targets = yield from self._targets(target, listed(stored.get(reference)), rest)
+                row.setdefault(reference, []).extend(targets)
+            rows[item["id"]] = row
+        return rows
+
+    def _targets(self, name: str, references: list[JsonObject], paths: Sequence[list[str]]) -> Flow[list[JsonObject]]:
+        """Return the rows of the objects of the class `name` that some cross-references point to."""
+        places = [each["beacon"].split("/")[3:] for each in references]  # an old beacon has no class
+        uuids = [uuid for *owner, uuid in places if owner in ([], [name])]
+        definition = yield from Catalog.of(self._connection).recent_class(name)
+        rows = yield from self._read(name, self._tenant if has_tenants(definition or {}) else None, uuids, paths)
+        return [row | {"__typename": name} for row in rows.values()]
+
+
+def _needs_check(clause: JsonObject) -> bool:
+    """Return True for a condition whose index can be wrong, so that a workaround looks at its matches."""
+    return clause["operator"] in {"IsNull", "WithinGeoRange"} or (property_of(clause) or "").startswith("len(")
