@@ -19,6 +19,7 @@ calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.
 * No write reaches an object that its filter does not mean.
 * Reported counts are true.
 * A typed read, and a search with a depth, give what they would give if the expired objects were deleted.
+* So does a typed create, import or upsert, while a write by a filter reaches expired objects too.
 * Local mode answers as the client does on the server, or one of them warns. Every fourth case checks this.
 
 In most cases, the client has lower thresholds (`lowered_thresholds.py`), so that small classes take the paths of large
@@ -137,7 +138,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
     parser.add_argument("--searches", action="store_true", help="draw mostly keyword, hybrid and vector searches")
-    parser.add_argument("--expiry", action="store_true", help="draw only classes whose objects expire")
+    parser.add_argument("--expiry", action="store_true", help="draw only expiring classes, and keys for one tenant")
     parser.add_argument("--first", action="store_true", help="stop at the first finding")
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from tests.search.drawn_classes import TIMESTAMPS, hiding_date
-from tests.search.plain_answers import in_order, numbers_of, page_problem, set_problem, sort_keys
+from tests.search.plain_answers import conditions, in_order, numbers_of, page_problem, set_problem, sort_keys
 from tests.search.program_parts import uid
 
 if TYPE_CHECKING:
@@ -53,6 +53,10 @@ class Call:
     def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
         """Return the uuids that a result wrongly has or lacks. It is empty if the result does not show them."""
         return set()
+
+    def optional(self, contents: Contents) -> set[str]:
+        """Return the uuids that the call may reach or not."""
+        return contents.expired
 
     def listing(self, contents: Contents) -> Call:
         """Return a plain request that shows which objects match the call's filter on the server."""
@@ -376,6 +380,12 @@ class Write(Job):
         """Return the uuids of the objects that the call may touch."""
         return set(contents.matches(self.where))
 
+    def optional(self, contents: Contents) -> set[str]:
+        """A write must reach the expired matches of its filter, unless an index of the filter can be wrong for them."""
+        clauses = [(each["operator"], each["path"][0]) for each in conditions(self.where)]
+        is_unsure = any(kind in ("IsNull", "WithinGeoRange") or "(" in name or name == "_id" for kind, name in clauses)
+        return contents.expired if is_unsure or not clauses else contents.expired - contents.matches(self.where).keys()
+
     def _with_expired(self, contents: Contents) -> set[str]:
         """Return what a delete may reach. No lookup sees what has expired by a timestamp, which counts as deleted."""
         is_unseen = hiding_date(contents.definition) in TIMESTAMPS
@@ -391,7 +401,7 @@ class Write(Job):
     def _matches_problem(self, matches: int, done: int, failed: int, before: Contents, after: Contents) -> str | None:
         reached = touched(before, after)
         meant = self.meant(before)
-        missed = sorted(meant - before.expired - set(reached))
+        missed = sorted(meant - self.optional(before) - set(reached))
         if done != len(reached):
             return f"reports another count: {done} done, but it changed {len(reached)}"
         if matches != done + failed or matches > len(meant):

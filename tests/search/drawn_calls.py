@@ -23,6 +23,7 @@ from tests.search.calls import (
 )
 from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value, hiding_date
 from tests.search.exact_calls import with_exact
+from tests.search.expiry_calls import WAYS_TO_REFILL, Refill
 from tests.search.plain_answers import RANGES
 from tests.search.program_parts import uid
 from tests.search.search_calls import DepthWalk, Groups, Nearby, SearchWalk
@@ -217,6 +218,10 @@ class Calls:
     def _any_write(self, *, may_fail: bool) -> Call:
         draw = self.draw
         mark = {"mark": draw.randrange(10**9)}
+        if hiding_date(self.definition) and not may_fail and draw.random() < 0.45:
+            numbers = draw.sample(range(self.size + 2), 8)
+            rows = [draw_row(draw, number, self.definition, 0.3) | mark for number in numbers]
+            return Refill(rows=rows, if_exists=draw.choice(WAYS_TO_REFILL))
         chance = draw.random()
         if chance < 0.4:
             return Delete(where=self.filters.any(), repeats=draw.random() < 0.4, may_fail=may_fail)

@@ -28,6 +28,10 @@ class Abilities:
     mostly_expiring: bool = False
     """True if every class should have a time to live."""
 
+    @property
+    def has_roles(self) -> bool:
+        return self.mostly_expiring and self.has_own_process and self.since("1.39")
+
     def since(self, version: str) -> bool:
         return self.version >= version
 

@@ -65,6 +65,9 @@ class Exact(Call):
     def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
         return self._inexact(before).wrong_objects(result, before, after)
 
+    def optional(self, contents: Contents) -> set[str]:
+        return self._inexact(contents).optional(contents)
+
     def listing(self, contents: Contents) -> Call:
         return self._inexact(contents).listing(contents)
 

@@ -14,6 +14,7 @@ from tests.search import program_parts
 from tests.search.calls import Call
 from tests.search.histories import CREATE, FLUSH, RESTART, Step, draw_case
 from tests.search.lowered_thresholds import LOWERED
+from tests.search.stage import ROOT_KEY
 from tests.search.verdicts import FINDINGS, LOCAL, Run
 
 if TYPE_CHECKING:
@@ -96,7 +97,7 @@ class Exploration:
                 f"# {key[0].upper()}: {verdict.cause}. {len(group)} calls in the cases {', '.join(map(str, seeds[:6]))}\n"
                 f"# {verdict.text}\n"
                 f"# Again: {self._command(verdict.case)}\n"
-                f"{program(verdict)}\n"
+                f"{program(verdict, self.server)}\n"
             )
 
     def _command(self, case: Case) -> str:
@@ -217,7 +218,7 @@ def _smaller(step: Step) -> Iterator[Any]:
             yield data[len(data) // 4 :]
 
 
-def program(verdict: Verdict) -> str:
+def program(verdict: Verdict, server: Abilities) -> str:
     """Return a program that repeats a finding. Its argument is the URL of a server."""
     body = "\n".join(verdict.codes)
     if len(body) > 20_000:
@@ -228,18 +229,21 @@ def program(verdict: Verdict) -> str:
         body = f"lowered({LOWERED})\n{body}"
     if verdict.case.hides_definitions:
         body = f"hidden = without_definitions()\n{body}"
+    root = f"weaviate.AuthApiKey({ROOT_KEY!r})" if server.has_roles else None
+    key = "tenant_key(other, NAME)" if verdict.case.has_tenant_key else root
+    body = (
+        f"NAME = 'Case{verdict.case.seed}'\n"
+        f"other = weaviate.Client(sys.argv[1], {root})\n"
+        f"config = weaviate.Config(query_api={verdict.case.query_api!r})\n"
+        f"client = weaviate.Client(sys.argv[1], {key}, additional_config=config)\n"
+        f"other.schema.delete_class(NAME)\n{body}"
+    )
     parts: dict[str, str] = {}
     for name, function in reversed(vars(program_parts).items()):
         if inspect.isfunction(inspect.unwrap(function)) and re.search(
             rf"(?<![\w.]){name}\(", body + "".join(parts.values())
         ):
             parts[name] = inspect.getsource(function)
-    start = (
-        f"NAME = 'Case{verdict.case.seed}'\n"
-        f"client = weaviate.Client(sys.argv[1], additional_config=weaviate.Config(query_api={verdict.case.query_api!r}))\n"
-        "other = weaviate.Client(sys.argv[1])\n"
-        "other.schema.delete_class(NAME)"
-    )
     end = "print(result)" if isinstance(verdict.case.steps[-1], Call) else ""
     imports = "import contextlib, functools, json, sys, time, unittest.mock, uuid, weaviate\n"
-    return "\n".join([imports, *reversed(parts.values()), start, body, end])
+    return "\n".join([imports, *reversed(parts.values()), body, end])

@@ -14,7 +14,9 @@ from tests.search.calls import Call, CursorWalk, KeyWalk
 from tests.search.drawn_calls import Calls, has_index, type_of
 from tests.search.drawn_classes import (
     DATA_TYPES,
+    EXPIRY_DATE,
     NUMERIC,
+    PAST,
     TIMESTAMPS,
     WITHOUT_WORDS,
     draw_class,
@@ -22,6 +24,7 @@ from tests.search.drawn_classes import (
     draw_row,
     hiding_date,
 )
+from tests.search.program_parts import uid, vector
 from tests.search.search_calls import DepthWalk
 
 if TYPE_CHECKING:
@@ -32,9 +35,9 @@ RESTART = "restart()"
 FLUSH = "wait_for_flush()"
 CREATE = "other.schema.create_class({'class': NAME} | DATA)"
 
-EXPIRE = "expire_up_to(client, NAME, BORDER)"
+EXPIRE = "expire_up_to(other, client, NAME, BORDER)"
 
-EXPIRY_GAP = 4
+EXPIRY_GAP = 6
 """The seconds between the last object that has expired by a timestamp, and the first that has not."""
 
 RESCORE_LIMIT = 110
@@ -63,6 +66,8 @@ class Case:
     hides_definitions: bool
     """True if the workarounds can't read the definition of the class."""
     steps: tuple[Step | Call, ...]
+    has_tenant_key: bool = False
+    """True if the client's key may use the objects of only one tenant."""
 
     def with_steps(self, steps: Any) -> Case:
         return replace(self, steps=tuple(steps))
@@ -77,7 +82,11 @@ def draw_case(seed: int, server: Abilities) -> Case:
     if hides_definitions and any(isinstance(step, Call) and step.way == "typed" for step in steps):
         # Objects expire, and the client can't know which. It warns that pages may be short, and these need full ones.
         steps = [step for step in steps if not isinstance(step, CursorWalk | DepthWalk | KeyWalk)]
-    return Case(seed, query_api, has_low_thresholds, hides_definitions, tuple(steps))
+    classes = [step.data for step in steps if isinstance(step, Step) and CREATE in step.template]
+    # Such a key deletes by messages.
+    may_have_key = server.has_roles and query_api != "graphql" and all("multiTenancyConfig" in each for each in classes)
+    has_tenant_key = may_have_key and draw.random() < 0.8
+    return Case(seed, query_api, has_low_thresholds, hides_definitions, tuple(steps), has_tenant_key)
 
 
 class History:
@@ -160,13 +169,25 @@ class History:
         self._write(range(self.size))
         if hiding_date(self.definition) in TIMESTAMPS:
             self._let_expire()
+        elif hiding_date(self.definition) and self.draw.random() < 0.5:
+            rows = [row | {EXPIRY_DATE: PAST} for row in self._rows(self._run())]
+            self.steps.append(Step("write(other, NAME, TENANT, DATA)", rows))
+
+    def _run(self) -> list[int]:
+        """Return the numbers of many objects that follow each other by number, by uuid or by distance."""
+        ordered = sorted(range(self.size), key=self.draw.choice([int, uid, vector]))
+        length = self.size * self.draw.choice([3, 6, 9]) // 10
+        start = self.draw.choice([0, (self.size - length) // 2, self.size - length])
+        return ordered[start : start + length]
 
     def _let_expire(self) -> None:
-        """Let the stored objects expire, and write most of them again. `Stage` keeps the duration at that border."""
+        """Let the stored objects expire, and write some of them again. `Stage` keeps the duration at that border."""
         self.steps.append(Step("BORDER = time.time()"))
         self.steps.append(Step(FLUSH, facts=("flushed",)))
         self.steps.append(Step(f"time.sleep(max(BORDER + {EXPIRY_GAP} - time.time(), 0))"))
         numbers = self.draw.sample(range(self.size), self.size * 3 // 4)
+        if self.draw.random() < 0.5:
+            numbers = sorted({*range(self.size)} - {*self._run()})
         if hiding_date(self.definition) == "_creationTimeUnix":
             self.steps.append(Step("remove(other, NAME, TENANT, DATA)", numbers[:10]))
         self._write(numbers)

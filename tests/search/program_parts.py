@@ -110,10 +110,25 @@ def restart():
     input("Restart the server, then press Enter: ")
 
 
-def expire_up_to(client, name, border):
-    """Set the duration so that the objects from before the time `border` have expired, but none written 4 s later."""
-    # Even if another client has just set this duration. This client would go on with the one in its cache.
-    client.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": int(time.time() - border)}})
+def expire_up_to(admin, client, name, border):
+    """Set the duration so that the objects from before the time `border` have expired, but none written 6 s later."""
+    seconds = int(time.time() - border - 1.5)  # the client may lag a second behind the server's clock
+    admin.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": seconds}})
+    client._connection.apis.saw_schema_change()  # it would go on with the duration in its cache for a minute
+
+
+def tenant_key(admin, name):
+    """Return a key for the definition of a class and the objects of its tenant "shop"."""
+    from weaviate import AuthApiKey
+    from weaviate.rbac import Permissions
+
+    user = f"shop{uuid.uuid4().hex}"
+    objects = Permissions.data(name, tenant="shop", create=True, read=True, update=True, delete=True)
+    tenant = Permissions.tenants(name, tenant="shop", create=True, read=True)  # for autoTenantCreation
+    admin.roles.create(user, [Permissions.classes(name, read=True, update=True), tenant, objects])
+    key = admin.users.create(user)
+    admin.users.assign_roles(user, user)
+    return AuthApiKey(key)
 
 
 @functools.lru_cache(64)

@@ -17,6 +17,7 @@ from tests.search.drawn_classes import TIMESTAMPS
 from tests.search.histories import EXPIRE, EXPIRY_GAP, Step
 from tests.search.lowered_thresholds import LOWERED
 from tests.search.plain_answers import Contents
+from tests.support.servers import with_roles
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.server_settings import Settings
 
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
     from tests.search.drawn_classes import Abilities
     from tests.search.histories import Case
     from tests.search.plain_answers import Row
+
+ROOT_KEY = "root-key"
 
 SLOW = "Slow query"
 """The beginning of the warning about a slow workaround, which excuses no wrong answer."""
@@ -36,12 +39,14 @@ def settings_of(server: Abilities) -> dict[str, str]:
     """Return the environment of a server."""
     return {
         "ASYNC_INDEXING": str(server.async_indexing).lower(),
+        "AUTHENTICATION_DB_USERS_ENABLED": str(server.has_roles).lower(),
         "DISTRIBUTED_TASKS_SCHEDULER_TICK_INTERVAL_SECONDS": "1",
         "OBJECTS_TTL_DELETE_SCHEDULE": "@every 8760h",
         "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s",
         "PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1",  # servers sort in another way once they have files
         "QUERY_MAXIMUM_RESULTS": str(server.maximum_results),
         "RUNTIME_REINDEX_ENABLED": "true",
+        **(with_roles({"root": ROOT_KEY}) if server.has_roles else {}),
     }
 
 
@@ -75,8 +80,10 @@ class Stage:
         self.query_api = case.query_api
         self.thresholds = LOWERED if case.has_low_thresholds else {}
         self.hides_definitions = case.hides_definitions
-        self.client = self.connect()
-        self.other = weaviate.Client(url) if url else self.client
+        root = weaviate.AuthApiKey(ROOT_KEY) if server.has_roles else None
+        self.other = weaviate.Client(url, root) if url else self.connect()
+        self.key = program_parts.tenant_key(self.other, self.name) if url and case.has_tenant_key else root
+        self.client = self.connect() if url else self.other
         self.variables = vars(program_parts) | {"weaviate": weaviate, "NAME": self.name, "other": self.other}
         if url is None:  # local mode builds no index in place
             self.variables["build_index"] = program_parts.add_index
@@ -86,7 +93,7 @@ class Stage:
 
     def connect(self) -> weaviate.Client:
         if self.url:
-            return weaviate.Client(self.url, additional_config=weaviate.Config(query_api=self.query_api))
+            return weaviate.Client(self.url, self.key, additional_config=weaviate.Config(query_api=self.query_api))
         like_server = partial(Settings, minimum_ttl=0, expiry_interval=10**6)
         with patch("weaviate.local.server.Settings", like_server):
             return weaviate.Client(":memory:", production_schema=True)
@@ -118,13 +125,13 @@ class Stage:
                 result = self._execute(call.code(before), client or self.client)
             except Exception as raised:
                 error = f"{type(raised).__name__}: {raised}"
-        self.was_too_slow |= bool(self.variables.get("BORDER")) and time.monotonic() - start > EXPIRY_GAP - 1.5
+        self.was_too_slow |= bool(self.variables.get("BORDER")) and time.monotonic() - start > EXPIRY_GAP - 3
         if call.writes:
             self._contents = None
         texts = (str(each.message) for each in caught if issubclass(each.category, UserWarning))
         warned = frozenset(text for text in texts if not text.startswith(SLOW) and BLANK not in text)
         problem = None if error else call.problem(result, before, self.contents())
-        wrong = call.wrong_objects(result, before, self.contents()) - before.expired if problem else ()
+        wrong = call.wrong_objects(result, before, self.contents()) - call.optional(before) if problem else ()
         return Answer(result, error, problem, warned, frozenset(wrong))
 
     def plain_answer(self, call: Call | None) -> Answer | None:
