@@ -39,9 +39,9 @@ def main() -> None:
     depths = [int(depth) for depth in options.depths.split(",")]
     works = [Work(page_name(depth), options.rounds, runs=max(1000 // depth, 1)) for depth in depths]
     table = Table(f"without GraphQL, hybrid pages of {options.objects:,} objects", ("ours", "v4"), works)
-    with server(release, table) as (client, ports):
+    with server(release, table) as (client, address):
         fill_tickets(client, options.objects)
-        with workers(table.clients, ports) as clients:
+        with workers(table.clients, address) as clients:
             rows = [row for work in works for row in measure(work, clients, client)]
     title = f"Weaviate {release} {table.title}, medians in milliseconds"
     print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)

@@ -1,4 +1,4 @@
-"""Searches and imports on a real server: next to weaviate-client 4, near and far, and with GraphQL next to version 3.
+"""Searches and imports on a real server: next to weaviate-client 4, and with GraphQL next to version 3.
 
 Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works. Each client is a process of its
 own, and works of all clients alternate. `python -m benchmarks.bench_server "loopback.*10 rows"` runs only the works
@@ -25,6 +25,7 @@ import time
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, Self
@@ -33,7 +34,7 @@ import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
 from benchmarks.server_client import DIMENSIONS, NOTES
 from tests.support import servers
-from tests.support.relay import Relay
+from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 
@@ -41,6 +42,7 @@ if TYPE_CHECKING:
     from collections.abc import Generator, Mapping, Sequence
 
 PRODUCTS = 30_000
+TRUST = {"SSL_CERT_FILE": AUTHORITY, "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH": AUTHORITY}
 
 
 @dataclass(frozen=True)
@@ -57,7 +59,7 @@ class Work:
 
 @dataclass(frozen=True)
 class Table:
-    """Works for several clients. Ratios are to the last client. `round_trip` is in milliseconds.
+    """Works for several clients. Ratios are to the last client. With a `round_trip` in milliseconds, they use TLS.
 
     With `has_products`, the server also has two large classes to sort.
     """
@@ -99,16 +101,6 @@ TABLES = (
         has_products=True,
     ),
     Table(
-        "without GraphQL, 80 ms away",
-        ("ours", "v4"),
-        (
-            Work("a search after 12 idle seconds", 2, pause=12),
-            Work("100 searches at once", 9),
-            Work("iterate over 5,000 objects", 2, warms_up=False),
-        ),
-        round_trip=80,
-    ),
-    Table(
         "with GraphQL",
         ("messages", "graphql", "v3"),
         (
@@ -126,14 +118,14 @@ TABLES = (
 )
 
 
-def main(pattern: str = "") -> None:
-    """Print the tables."""
+def print_tables(tables: Sequence[Table], pattern: str = "") -> None:
+    """Measure and print the works that match a pattern."""
     release = servers.newest_release("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
-    for table in TABLES:
+    for table in tables:
         if works := [work for work in table.works if re.search(pattern, f"{table.title} {work.name}")]:
-            with server(release, table) as (client, ports), workers(table.clients, ports) as clients:
+            with server(release, table) as (client, address), workers(table.clients, address) as clients:
                 rows = [row for work in works for row in measure(work, clients, client)]
             title = f"Weaviate {release} {table.title}, medians in milliseconds"
             print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)
@@ -141,7 +133,7 @@ def main(pattern: str = "") -> None:
 
 @contextmanager
 def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[str]]]:
-    """Start a server with objects. Yield a client of it, and the ports for HTTP and gRPC at the table's distance."""
+    """Start a server with objects. Yield a client of it, and the URL and the port for gRPC at the table's distance."""
     settings = {"DISABLE_GRAPHQL": "false" if table.has_graphql else "true"}
     if table.has_products:
         settings["PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS"] = "2"
@@ -154,11 +146,12 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
         fill(client)
         if table.has_products:
             fill_products(client)
-        ports = [database.url.rpartition(":")[2], str(grpc_port)]
+        url = database.url
         if table.round_trip:
-            relays = [Relay(int(port), round_trip=table.round_trip / 1000, keeps_idle=True) for port in ports]
-            ports = [str(running.enter_context(relay).port) for relay in relays]
-        yield client, ports
+            relay = partial(Relay, round_trip=table.round_trip / 1000, tls=True, keeps_idle=True)
+            url = running.enter_context(relay(url)).url
+            grpc_port = running.enter_context(relay(grpc_port, protocol="h2")).port
+        yield client, [url, str(grpc_port)]
 
 
 def fill(client: weaviate.Client) -> None:
@@ -193,14 +186,14 @@ def fill_products(client: weaviate.Client) -> None:
 
 
 @contextmanager
-def workers(names: Sequence[str], ports: Sequence[str]) -> Generator[dict[str, Worker]]:
+def workers(names: Sequence[str], address: Sequence[str]) -> Generator[dict[str, Worker]]:
     """Start a process for each client. All can import numpy."""
     program, numpy = ROOT / "benchmarks" / "server_client.py", installed("numpy")
     with ExitStack() as running:
         started: dict[str, Worker] = {}
         for name in names:
             python = environment(name if name in {"v3", "v4"} else "bench")
-            started[name] = running.enter_context(Worker([python, "-I", program, name, *ports, numpy]))
+            started[name] = running.enter_context(Worker([python, "-I", program, name, *address, numpy]))
         yield started
 
 
@@ -209,7 +202,7 @@ class Worker:
 
     def __init__(self, command: Sequence[str | Path]) -> None:
         self._process = subprocess.Popen(
-            command, env=clean_environ(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+            command, env=clean_environ() | TRUST, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
         )
 
     def run(self, work: Work) -> list[float]:
@@ -259,4 +252,4 @@ def run_import(work: Work, worker: Worker, client: weaviate.Client) -> list[floa
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    print_tables(TABLES, *sys.argv[1:])

@@ -1,8 +1,8 @@
 """Recorded runs: `scripts/bench --record` writes the tables of a benchmark to a JSON file, `--plot` draws them.
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
-also writes the figures of the server and hybrid benchmarks into `docs/performance.md`, and the costs of workarounds
-into `docs/reference/server-faults.md`.
+also writes the figures of the server, hybrid and distant benchmarks into `docs/performance.md`, and the costs of
+workarounds into `docs/reference/server-faults.md`.
 """
 
 from __future__ import annotations
@@ -111,13 +111,13 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
     return re.sub(r"(<!-- recorded: costs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
-def with_page_times(page: str, run: dict[str, Any]) -> str:
-    """Return a page with the times of the hybrid benchmark, in the table after `<!-- hybrid pages -->`."""
+def with_times(page: str, run: dict[str, Any], name: str) -> str:
+    """Return a page with the times of a benchmark, in the table after `<!-- times: NAME -->`."""
     cells: dict[str, list[str]] = {}
     for work, _, wall, _, cpu, _ in run["tables"][0]["rows"]:
         cells.setdefault(work, []).append(f"{float(wall):,.1f} / {float(cpu):,.1f}")
     rows = "".join(f"| {work} | {' | '.join(times)} |\n" for work, times in cells.items())
-    return re.sub(r"(<!-- hybrid pages -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+    return re.sub(rf"(<!-- times: {name} -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
 def _starred(cost: str, answer: str) -> str:
@@ -128,8 +128,9 @@ def main() -> None:
     """Draw all recorded runs, and write the figures of the documentation."""
     page, server = ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "results" / "server.json"
     page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
-    if (hybrid := ROOT / "benchmarks" / "results" / "hybrid.json").exists():
-        page.write_text(with_page_times(page.read_text("utf-8"), json.loads(hybrid.read_text())), "utf-8")
+    for name in ("hybrid", "distant"):
+        run = json.loads((ROOT / "benchmarks" / "results" / f"{name}.json").read_text())
+        page.write_text(with_times(page.read_text("utf-8"), run, name), "utf-8")
     page, repairs = ROOT / "docs" / "reference" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
     page.write_text(with_costs(page.read_text("utf-8"), json.loads(repairs.read_text())), "utf-8")
     for path in sorted(ROOT.glob("benchmarks/results/*.json")):

@@ -1,6 +1,6 @@
 """Searches and imports on a real server, run by the interpreter of the client that is measured.
 
-    server_client.py CLIENT HTTP_PORT GRPC_PORT FOLDER...
+    server_client.py CLIENT URL GRPC_PORT FOLDER...
 
 CLIENT is "v3" or "v4" for weaviate-client, and any other name for ours; "messages" and "graphql" must use that API.
 Packages are also imported from the folders. Reads lines like "20 10 rows" from the standard input, runs that work 20
@@ -64,11 +64,11 @@ class Works:
 def main() -> None:
     """Run works until the standard input ends."""
     warnings.simplefilter("ignore")
-    name, port, grpc_port, *folders = sys.argv[1:]
+    name, url, grpc_port, *folders = sys.argv[1:]
     sys.path += folders
     with ExitStack() as running:
         shared = Works(running)
-        works = _version_4(shared, int(port), int(grpc_port)) if name == "v4" else _ours(shared, int(port), name)
+        works = _version_4(shared, url, int(grpc_port)) if name == "v4" else _ours(shared, url, name)
         for line in sys.stdin:
             count, _, title = line.strip().partition(" ")
             wall, cpu = time.perf_counter(), time.process_time()
@@ -102,8 +102,8 @@ def _first_typed_rows(client: Any) -> Any:
     return query.with_sort(product.number.asc()).with_limit(10).do()
 
 
-def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]]:
-    weaviate, url = import_module("weaviate"), f"http://127.0.0.1:{port}"
+def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]:
+    weaviate = import_module("weaviate")
     api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
     config = None if name == "v3" else weaviate.Config(query_api=api, raise_graphql_errors=True)
     client = weaviate.Client(url, additional_config=config)
@@ -160,17 +160,27 @@ def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]
         "import of 2,000 objects": lambda: add_to_batch(2000),
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": lambda: add_to_batch(20_000),
+        "from a new client to its first result": lambda: near(shared.running.enter_context(weaviate.Client(url))).do(),
         "a search after 12 idle seconds": lambda: near().do(),
         "100 searches at once": lambda: shared.at_once(lambda: near(many).do(), 100, 100),
         "iterate over 5,000 objects": lambda: _read_notes(client.data_object.iterate("Note")),
     }
 
 
-def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[], object]]:
+def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[], object]]:
     weaviate, classes = import_module("weaviate"), import_module("weaviate.classes")
-    address = ("127.0.0.1", port, False, "127.0.0.1", grpc_port, False)
-    client = shared.running.enter_context(weaviate.connect_to_custom(*address, skip_init_checks=True))
-    many = shared.connected(weaviate.use_async_with_custom(*address, skip_init_checks=True)).collections.use("Article")
+    has_tls = url.startswith("https")
+    address = ("127.0.0.1", int(url.rpartition(":")[2]), has_tls, "127.0.0.1", grpc_port, has_tls)
+    # By default, gRPC would lend a new client the open connection of another.
+    grpc = classes.init.GrpcConfig(channel_options=[("grpc.use_local_subchannel_pool", 1)])
+    config = classes.init.AdditionalConfig(trust_env=has_tls, grpc_config=grpc)
+    options = {"skip_init_checks": True, "additional_config": config}
+
+    def connect() -> Any:
+        return shared.running.enter_context(weaviate.connect_to_custom(*address, **options))
+
+    client = connect()
+    many = shared.connected(weaviate.use_async_with_custom(*address, **options)).collections.use("Article")
     articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
     products, null_indexed = map(client.collections.use, ("Product", "NullIndexed"))
     tickets = client.collections.use("Ticket")
@@ -213,6 +223,7 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
         "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many), 500, 50),
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": import_objects,
+        "from a new client to its first result": lambda: near(connect().collections.use("Article")),
         "a search after 12 idle seconds": near,
         "100 searches at once": lambda: shared.at_once(lambda: near(many), 100, 100),
         "iterate over 5,000 objects": lambda: _read_notes(notes.iterator()),

@@ -47,3 +47,11 @@ def test_the_tables_are_those_of_the_recorded_run():
 
     assert recorded_runs.with_figures(page, run) == page
     assert recorded_runs.with_figures(page.replace("| count |", "| outdated |"), run) == page
+
+
+@pytest.mark.parametrize(("name", "row"), [("hybrid", "a page at depth 100"), ("distant", "100 searches at once")])
+def test_the_times_are_those_of_the_recorded_run(name, row):
+    run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{name}.json").read_text())
+    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+
+    assert recorded_runs.with_times(page.replace(f"| {row} |", "| outdated |"), run, name) == page

@@ -1,12 +1,14 @@
 """Requests that take too long are halved, and latency does not shrink a batch."""
 
 import random
+from contextlib import suppress
 
 import pytest
 
 from tests.support.proxy import is_message
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
+from weaviate.batch import Batch
 from weaviate.config import Retry
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateTimeoutError
 
@@ -143,3 +145,40 @@ def test_a_server_that_slows_down_is_not_taken_for_a_distant_one(server, clock):
         return count * min(0.3, 0.03 * 1.5 ** len(server.batches))
 
     assert dynamic_sizes(server, clock, seconds, 50)[-1] <= 6
+
+
+class Distant(FaultServer):
+    """Takes as long for each request as a new connection with TLS does at 700 ms."""
+
+    def __init__(self, clock):
+        super().__init__()
+        self.clock = clock
+        self.connection = connection_over(self, clock=clock, timeout=(10, 60))
+        self.connection.apis.latency = 2.1
+
+    def send(self, request, deadline):
+        if deadline.within(deadline.read) < 2.1:
+            raise WeaviateTimeoutError("timed out")
+        self.clock.sleep(2.1)
+        return super().send(request, deadline)
+
+
+def test_a_distant_server_is_still_asked_for_its_load(clock):
+    server = Distant(clock)
+    server.nodes = [{"batchStats": {"queueLength": 0, "ratePerSecond": 0}}]
+    batch = Batch(server.connection)
+
+    send(batch, 1)
+    send(batch, 1)
+
+    assert sum("/nodes" in line for line in server.lines) == 2
+
+
+def test_the_last_items_reach_a_distant_server_after_ctrl_c(clock):
+    server = Distant(clock)
+
+    with suppress(KeyboardInterrupt), Batch(server.connection) as batch:
+        batch.add_data_object({}, "Article")
+        raise KeyboardInterrupt
+
+    assert len(server.objects) == 1
