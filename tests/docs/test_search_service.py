@@ -52,7 +52,4 @@ def test_openapi_describes_result_classes_and_typed_classes(browser):
 
 
 def test_its_types_are_those_of_its_schema():
-    assert (
-        codegen(["classes", "--check", f"--schema={FOLDER}/notes.schema.json", f"--out={FOLDER}/notes.py"])
-        == 0
-    )
+    assert codegen(["classes", "--check", f"--schema={FOLDER}/notes.schema.json", f"--out={FOLDER}/notes.py"]) == 0

@@ -225,6 +225,8 @@ class Run:
             return ours, WRONG_WRITE_OF_SERVER if is_servers else WRONG_WRITE, text
         if ours.is_right:
             return ours, "right", ""
+        if plain is None and any(map(BROKEN_GEO_INDEX.search, [ours.error or "", *ours.warned])):
+            return ours, "known: a failed write to a geo index", text
         if ours.error and call.may_fail:
             return ours, "refused", text
         if (ours.problem or "").startswith("reports") and (plain is None or plain.is_right):

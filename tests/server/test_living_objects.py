@@ -387,6 +387,20 @@ def test_no_living_object_is_lost_if_the_class_can_not_be_read(server, api):
     assert {0, 4, 5} <= set(numbers(best.additional.group.hits))
 
 
+@pytest.mark.parametrize(("seconds", "hits"), [(0, [1, 2]), (2 * DAY, [0, 1, 2])], ids=["same duration", "longer"])
+def test_a_group_outlives_its_best_hit_if_the_class_can_not_be_read(real, seconds, hits):
+    memory = create(real)
+    store(real, memory, range(3), {0})
+    real.schema.update_config(memory.__collection__, {"objectTtlConfig": {"defaultTtl": seconds}})
+
+    with weaviate.Client(real._connection.url, transport=WithoutClasses()) as client:
+        query = client.query.get(memory, [memory.until]).with_near_vector([1, 0]).with_group_by([memory.topic], 1, 9)
+        with pytest.warns(UserWarning, match="queries can't leave out all"):
+            (best,) = query.with_additional(memory.additional.group(memory.n)).do()
+
+    assert numbers(best.additional.group.hits) == hits
+
+
 def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):
     memory = create(real)
     store(real, memory, range(3), {0})

@@ -80,17 +80,12 @@ class LivingObjects(Workaround):
         elif definition := (yield from server.definition_if_known()):
             expiry = Expiry.of(definition, server.connection)
         else:
-            return (yield from self._without_filter(request))
+            return (yield from self._within_distance(request, None))
         if expiry is None:
             return (yield from rows_of(request))
         server.has_guessed = True  # that the index exists, and that the server accepts a higher limit
-        if advice := expiry.obstacle:
-            text = f"queries can't leave out all expired objects, and their pages can lack living ones. {advice}."
-            server.say_once("expiry", text, is_warning=True)
-            if request.kind == "Aggregate":
-                return (yield from rows_of(request))
-            # The server drops expired objects from the page. Later workarounds must expect that, as in a query by name.
-            return (yield from self._without_filter(replace(request, declared=None), expiry))
+        if expiry.obstacle:
+            return (yield from self._despite_obstacle(request, expiry))
         if request.declared and "nearObject" in request.arguments:
             yield from self._check_near_object(request, expiry)
         if request.kind == "Get":
@@ -205,21 +200,40 @@ class LivingObjects(Workaround):
         self.server.say_once("expired references", text, is_warning=True)
         return (yield from rows_of(request))
 
-    def _without_filter(self, request: ClassRequest, expiry: Expiry | None = None) -> WorkaroundFlow:
+    def _despite_obstacle(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
+        """Warn once that the date has no index, or that the duration is unknown, and leave the rest to the server."""
+        text = f"queries can't leave out all expired objects, and their pages can lack living ones. {expiry.obstacle}."
+        self.server.say_once("expiry", text, is_warning=True)
+        if request.kind == "Aggregate":
+            return (yield from rows_of(request))
+        plain = replace(request, declared=None)  # later workarounds must expect short pages
+        # The server drops a whole group whose best hit has expired, if it knows that hit's date.
+        if _has_groups(request) and expiry.unconfirmed and (yield from self._server_hides_all(expiry)):
+            plain = _filtered(plain, expiry)
+        if asks_for_all(request.arguments):
+            return (yield from self._within_distance(plain, expiry))
+        return (yield from rows_of(_hiding(plain, expiry)))
+
+    def _server_hides_all(self, expiry: Expiry) -> StageFlow[bool]:
+        """Return True if a module's duration calls some objects expired, and the server hides each of them."""
+        with suppress(LookUpError):
+            if number := (yield from self.server.count(_expired(expiry))):
+                return (yield from self.server.all_rows(_hiding_selection(expiry), _expired(expiry), number)) == []
+        return False
+
+    def _within_distance(self, request: ClassRequest, expiry: Expiry | None) -> WorkaroundFlow:
         """Check a search within a distance by a count. Hidden objects make a full step of it look like the last one.
 
         Without `expiry`, the class may hide nothing. So only a result that nearly fills a step is checked.
         """
         search = {name: request.arguments[name] for name in request.searches if name in {"nearObject", "nearVector"}}
-        is_open = asks_for_all(request.arguments)
-        if is_open and (not search or request.calls_models):  # a second search would call a model again
+        if not (search and asks_for_all(request.arguments)) or request.calls_models:  # no model is called twice
             return (yield from rows_of(request))
-        # With the date, the server would drop a whole group whose best hit has expired.
-        if expiry and request.arguments.keys().isdisjoint({"group", "groupBy"}):
-            request = request.selecting(expiry.dates)
+        if expiry:
+            request = _hiding(request, expiry)
         rows = yield from rows_of(request)
         found = request.offset + len(rows)
-        if not (is_open and (expiry or not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS))):
+        if not (expiry or not rows or any(found < limit <= 2 * found for limit in THRESHOLD_LIMITS)):
             return rows
         within = yield from self.server.count(request.where, **search, objectLimit=MOST_RESULTS)
         if within <= found:
@@ -256,7 +270,7 @@ def _is_free_first_page(request: ClassRequest) -> bool:
         return False
     if "limit" not in request.arguments:
         return _ranks_all_matches(request)
-    return 0 < request.arguments["limit"] <= MOST_RESULTS
+    return request.limit is not None and request.limit <= MOST_RESULTS
 
 
 def _ranks_all_matches(request: ClassRequest) -> bool:
@@ -277,7 +291,16 @@ def _in_order_of_later_pages(request: ClassRequest) -> ClassRequest:
 def _with_spares(request: ClassRequest, expiry: Expiry, factor: float, more: int) -> ClassRequest:
     """Return a request whose expired results the server drops. A limit is raised by `factor`, and then by `more`."""
     limit = request.limit and min(int(request.limit * factor) + more, MOST_RESULTS)
-    return request.selecting(expiry.dates).changed(limit=limit)
+    return _hiding(request, expiry).changed(limit=limit)
+
+
+def _has_groups(request: ClassRequest) -> bool:
+    return not request.arguments.keys().isdisjoint({"group", "groupBy"})
+
+
+def _hiding(request: ClassRequest, expiry: Expiry) -> ClassRequest:
+    """Return a request that selects the date, unless the server would then drop whole groups."""
+    return request if _has_groups(request) else request.selecting(expiry.dates)
 
 
 def _hiding_selection(expiry: Expiry) -> str:
