@@ -12,7 +12,9 @@ QUOTING = [projects.RECIPES / "search-page.md", projects.RECIPES / "nightly-sync
 
 @pytest.mark.tools
 @pytest.mark.parametrize(
-    "page", [projects.TUTORIAL, projects.RECIPES / "documents-to-answers.md", *QUOTING], ids=lambda page: page.stem
+    "page",
+    [projects.TUTORIAL, projects.RECIPES / "documents-to-answers.md", projects.RECIPES / "search-tool.md", *QUOTING],
+    ids=lambda page: page.stem,
 )
 def test_the_commands_of_a_page_print_what_it_shows(page, tmp_path):
     if page in QUOTING:

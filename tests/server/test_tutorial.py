@@ -63,6 +63,15 @@ def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
     assert calls == ["generate"]
 
 
+@pytest.mark.parametrize(("version", "settings"), SERVERS)
+def test_the_tests_of_the_search_tool_pass(server, version, settings, tmp_path):
+    page = projects.RECIPES / "search-tool.md"
+    save_files(page, tmp_path)
+    generate(tmp_path)
+
+    projects.run(projects.command_for_a_server(page), tmp_path, start(server, version, settings))
+
+
 @pytest.mark.starts_server("1.39")
 def test_the_example_for_weaviate_cloud_logs_in_with_its_key(server, tmp_path, monkeypatch):
     keys = {"ENABLED": "true", "ALLOWED_KEYS": "secret", "USERS": "anna"}

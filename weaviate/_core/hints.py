@@ -112,11 +112,12 @@ _ADVICE = (
 )
 """Pairs of a pattern and its advice. The patterns match errors of servers and of local mode. The first match wins."""
 
+REGENERATION = "If a newer server has it, run `weaviate-codegen all` and pass the package as Client(url, api=...)"
+
 
 def with_regeneration(message: str) -> str:
     """Append the advice to run `weaviate-codegen all` to an error about a name that a newer server may know."""
-    advice = "If a newer server has it, run `weaviate-codegen all` and pass the package as Client(url, api=...)"
-    return f"{message}{'' if message.endswith('?') else '.'} {advice}"
+    return f"{message}{'' if message.endswith('?') else '.'} {REGENERATION}"
 
 
 def with_advice(message: str) -> str:

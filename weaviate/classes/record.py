@@ -256,6 +256,9 @@ class Record(metaclass=RecordType):
             """The serializer that pydantic asks a value for if no annotation declares its type."""
             return own_serializer()
 
+        # The annotations describe descriptors, not values. An MCP server would build a model of a result from them.
+        __no_type_check__ = True
+
     def __eq__(self, other: object) -> bool:
         if type(self) is not type(other):
             return False

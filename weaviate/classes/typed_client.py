@@ -5,11 +5,10 @@ from __future__ import annotations
 import datetime
 import re
 import uuid
-from copy import deepcopy
 from functools import cache, lru_cache, wraps
 from importlib import import_module
 from types import GenericAlias
-from typing import TYPE_CHECKING, Any, ClassVar, Literal, Never, cast, overload
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Never, cast, overload
 
 from weaviate.classes.record import properties_of
 
@@ -75,7 +74,7 @@ def _class_names(module: Mapping[str, Any]) -> dict[str, None]:
     return dict.fromkeys(name for name in module["__all__"] if name in module)
 
 
-def client_name(module: Mapping[str, Any], name: str, api: str | None = None) -> Any:
+def client_name(module: Mapping[str, Any], name: str, api: str | None = None, *, has_stub: bool = True) -> Any:
     """Return the runtime value of a name that a generated module only declares, such as `TypedClient`.
 
     `module` is the globals of the generated module, and `api` is its package from `--api`. Raises `AttributeError` if
@@ -91,7 +90,7 @@ def client_name(module: Mapping[str, Any], name: str, api: str | None = None) ->
     if match and match[1] in classes:
         model = module[match[1]]
         if match[2] == "Property":
-            return _plain_names(model)
+            return _plain_names(model, has_stub=has_stub)
         if match[2] in {"Sort", "Where"} and hasattr(model, "__collection__"):
             models = tuple(module[each] for each in classes if hasattr(module[each], "__collection__"))
             return _argument_type(name, match[2].lower(), model, models)
@@ -117,10 +116,41 @@ def _with_api(client: Any, api: str, module: str, name: str) -> type:
     return type(name, (client,), {"__init__": initialize, "__module__": module, "__doc__": client.__doc__})
 
 
-def _plain_names(model: Any) -> Any:
+@lru_cache(maxsize=1024)
+def _plain_names(model: Any, *, has_stub: bool) -> Any:
     """Return a `Literal` of the class's properties that a query selects without subfields, or `Never` if none."""
     names = [name for name, item in properties_of(model).items() if _item_type(item) in _PLAIN_TYPES]
-    return cast("Any", Literal)[*names] if names else Never
+    if not names:
+        return Never
+    literal = cast("Any", Literal)[*names]
+    # Programs with a stub may read the names with `typing.get_args`, from which `Annotated` would hide them.
+    if has_stub or not hasattr(model, "__collection__"):
+        return literal
+    return cast("Any", Annotated)[literal, _PropertyName(model, names)]
+
+
+class _PropertyName:
+    """The hooks with which pydantic describes the properties `names` of `model`, and takes their Python names too."""
+
+    def __init__(self, model: Any, names: list[str]) -> None:
+        self.model = model
+        self.names = names
+
+    def __get_pydantic_core_schema__(self, source: object, handler: object) -> Any:
+        from pydantic_core import core_schema
+
+        from weaviate.classes.request_dicts import server_name
+
+        def respelled(name: object) -> object:
+            return (server_name(self.model, name) or name) if isinstance(name, str) else name
+
+        return core_schema.no_info_before_validator_function(respelled, core_schema.literal_schema(self.names))
+
+    def __get_pydantic_json_schema__(self, schema: object, handler: object) -> Any:
+        from weaviate.classes.class_definition import definition_of
+        from weaviate.classes.request_schemas import names_schema
+
+        return names_schema(definition_of(self.model), self.names)
 
 
 def _item_type(item: TypedProperty) -> str:
@@ -154,15 +184,17 @@ class _Argument(_Dict):
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: object, handler: Any) -> Any:
-        from weaviate.classes.request_dicts import checked_schema
+        from weaviate.classes.request_dicts import RequestArgument
 
-        return checked_schema(cls.argument, cls.model, cls.models, f"{cls.model.__module__}.{cls.__name__}:{id(cls)}")
+        argument = RequestArgument(cls.argument, cls.model, cls.models)
+        return argument.core_schema(f"{cls.model.__module__}.{cls.__name__}:{id(cls)}")
 
     @classmethod
     def __get_pydantic_json_schema__(cls, schema: Any, handler: Any) -> Any:
-        from weaviate.classes.request_dicts import json_schema
+        from weaviate.classes.request_dicts import RequestArgument
 
-        return deepcopy(json_schema(cls.argument, schema["ref"], handler)) | {"title": cls.__name__}
+        argument = RequestArgument(cls.argument, cls.model, cls.models)
+        return argument.json_schema(schema["ref"], handler) | {"title": cls.__name__}
 
 
 @lru_cache(maxsize=1024)

@@ -227,7 +227,10 @@ _VALUE_KEYS = {
 # Every class has these, and "id" is the old name of "_id":
 # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L197-L207
 _INTERNAL = {"id": "text", "_id": "text", "_creationTimeUnix": "timestamp", "_lastUpdateTimeUnix": "timestamp"}
-_DATE = re.compile(r"(\d{4}-\d\d-\d\d)T\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)")
+_DATE = re.compile(
+    r"(\d{4}-\d\d-\d\d)T(?:[01]?\d|2[0-3]):[0-5]\d:[0-5]\d(?:[.,]\d+)?(?:Z|[+-](?:[01]\d|2[0-4]):(?:[0-5]\d|60))",
+    re.ASCII,
+)
 
 
 def class_fields(document: DocumentNode) -> list[FieldNode]:
@@ -291,7 +294,7 @@ def _sort_errors(steps: list[str], definition: JsonObject, place: str) -> Iterat
         yield f"{place} is {steps}: a path of a sort has one property. To sort by several, give a list of sorts"
     elif steps and steps[0] not in _INTERNAL:
         data_type = _data_type(steps[0], definition)
-        if data_type is None:
+        if data_type is None or "[" in steps[0].partition(".")[0]:
             yield no_property(place, steps, definition)
         elif data_type.startswith("uuid") or data_type[0].isupper():
             yield f"{place}: {steps[0]} is of type {data_type}, and servers don't sort by uuids or references"
@@ -328,16 +331,18 @@ def _value_errors(entries: Mapping[str, ValueNode], data_type: str, subject: str
     if allowed is None or given is None:
         return
     if given not in allowed:
-        yield f"{subject} is of type {data_type} and takes {allowed[0]}, not {given}"
+        hint = '. A path through a reference is ["reference", "Class", "property"]' if data_type == "count" else ""
+        yield f"{subject} is of type {data_type} and takes {allowed[0]}, not {given}{hint}"
         return
     for text in _steps(entries[given]):
-        if data_type == "date" and not _is_date(text):
+        if data_type == "date" and not is_date(text):
             yield f'{subject} takes a date with a time and a zone, such as "2024-05-17T00:00:00Z", {text!r} was given'
         elif data_type == "uuid" and not is_uuid(text.lower()):
             yield f"{subject} takes a uuid, {text!r} was given"
 
 
-def _is_date(text: str) -> bool:
+def is_date(text: str) -> bool:
+    """Return True for a date with a time and a zone that servers can parse."""
     found = _DATE.fullmatch(text)
     try:
         # Python has no year 0, which is a leap year like 2000.

@@ -161,7 +161,7 @@ def _value(
         value = bool(value)
     if key != server_key and not (isinstance(value, (list, tuple)) or hasattr(value, "tolist")):
         raise wrong_type(value, "a list", f"{path}.{key}")
-    if server_key == "valueNumber" and is_list_like(value) and len(value) == 0:
+    if server_key == "valueNumber" and is_list_like(value) and len(cast("Sequence[Any]", value)) == 0:
         return server_key, list_node([])  # the checker takes a list of numbers for a vector, which can't be empty
     if _has_escaped_quote(value):
         Warnings.quotes_escaped(f"{path}.{key}")

@@ -49,7 +49,7 @@ else:
 
     def __getattr__(name: str) -> typing.Any:
         """Return a client, or a type with which pydantic validates a property's name, a sort or a filter."""
-        return wv.client_name(globals(), name)
+        return wv.client_name(globals(), name, has_stub=False)
 '''
 
 

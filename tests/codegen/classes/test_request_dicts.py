@@ -3,9 +3,10 @@
 import json
 import re
 from pathlib import Path
+from typing import Annotated, get_args
 
 import pytest
-from fastapi import FastAPI
+from fastapi import FastAPI, Query
 from fastapi.testclient import TestClient
 from pydantic import BaseModel, TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
@@ -15,6 +16,7 @@ from tests.support.tools import generated_module, load_module
 
 RELEASES = Path(__file__).parents[2] / "releases"
 SCHEMA = RELEASES / "library.schema.json"
+NOON = "2026-01-01T12:00:00Z"
 LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
 BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
 
@@ -74,10 +76,10 @@ def test_a_wrong_filter_is_the_fault_of_the_request(service):
 def test_the_openapi_document_describes_them(service):
     schemas = service.get("/openapi.json").json()["components"]["schemas"]
 
-    where = schemas["ArticleWhere-Input"]["properties"]
-    assert where["operands"]["items"] == {"$ref": "#/components/schemas/ArticleWhere-Input"}
-    assert "ContainsAny" in where["operator"]["enum"]
-    assert where["valueInt"]["anyOf"][0] == {"type": "integer"}
+    where = schemas["ArticleWhere-Input"]
+    assert where["anyOf"][-1]["properties"]["operands"]["items"] == {"$ref": "#/components/schemas/ArticleWhere-Input"}
+    assert "hasAuthors (reference): Who wrote it." in where["description"]
+    assert 'title (text of words): The "title"' in schemas["ArticleSort"]["description"]
     assert schemas["ArticleSort"]["properties"]["order"]["enum"] == ["asc", "desc"]
 
 
@@ -89,10 +91,49 @@ def test_the_openapi_document_describes_them(service):
         {"path": ["tags"], "operator": "ContainsAny", "valueTextArray": ["sea"]},
         {"path": "rating", "operator": "IsNull", "valueBoolean": True},
         {"operator": "Not", "operands": [BY_RACHEL]},
+        {"path": ["title"], "operator": "ContainsAny", "valueText": ["the", "sea"]},
+        {"path": ["title"], "operator": "Like", "valueText": "the"},
+        {"path": ["isbn"], "operator": "Equal", "valueText": "the"},
+        {"path": ["details.pages"], "operator": "Equal", "valueInt": 1},
     ],
 )
 def test_a_right_filter_passes_unchanged(library, where):
     assert TypeAdapter(library.ArticleWhere).validate_json(json.dumps(where)) == where
+
+
+@pytest.mark.parametrize(
+    ("given", "returned"),
+    [
+        ({"path": ["word_count"], "valueInt": 1}, {"path": ["wordCount"], "valueInt": 1}),
+        (BY_RACHEL | {"path": ["has_authors", "Author", "name"]}, BY_RACHEL),
+        ({"path": ["len(has_authors)"], "valueNumber": 2.0}, {"path": ["len(hasAuthors)"], "valueInt": 2}),
+        ({"path": ["additional", "id"], "valueText": "a"}, {"path": ["id"], "valueText": "a"}),
+        ({"path": "creation_time", "valueText": NOON}, {"path": ["_creationTimeUnix"], "valueDate": NOON}),
+    ],
+)
+def test_a_filter_is_returned_with_the_names_and_keys_of_the_server(library, given, returned):
+    where = {"operator": "Not", "operands": [given | {"operator": "Equal"}]}
+
+    assert TypeAdapter(library.ArticleWhere).validate_python(where)["operands"] == [returned | {"operator": "Equal"}]
+
+
+def test_a_sort_takes_the_names_of_results(library):
+    assert TypeAdapter(library.ArticleSort).validate_python({"path": ["word_count"]}) == {"path": ["wordCount"]}
+
+
+def test_property_names_can_be_query_parameters(library):
+    app = FastAPI()
+
+    @app.get("/")
+    def echo(first: library.ArticleProperty, more: Annotated[list[library.ArticleProperty], Query()]):
+        return [first, *more]
+
+    assert TestClient(app).get("/?first=title&more=tags").json() == ["title", "tags"]
+
+
+@pytest.mark.parametrize("library", ["0.8.0", "--client"], indirect=True)
+def test_a_program_with_a_stub_can_list_the_property_names(library):
+    assert get_args(library.AuthorProperty) == ("born", "name")
 
 
 def nested(depth):
@@ -108,12 +149,27 @@ def nested(depth):
         ("ArticleWhere", [LONG], "valid dictionary"),
         ("ArticleWhere", {}, "needs the key 'operator'"),
         ("ArticleWhere", LONG | {"operator": "Above"}, "is 'Above'"),
-        ("ArticleWhere", LONG | {"limit": 3}, "has no key 'limit'"),
+        ("ArticleWhere", LONG | {"limit": 3}, "has no key 'limit': its keys are [^`]*$"),
         ("ArticleWhere", LONG | {"valueInt": "many"}, "must be int"),
         ("ArticleWhere", LONG | {"path": ["title"]}, "takes valueText, not valueInt"),
         ("ArticleWhere", {"operator": "And", "operands": [LONG, 1]}, r"operands\[1\] must be a dict"),
         ("ArticleWhere", BY_RACHEL | {"path": ["hasAuthors", "Author", "age"]}, "Author has no property age"),
         ("ArticleWhere", nested(2_000), "nested too deeply"),
+        ("ArticleWhere", LONG | {"path": ["zzz"]}, "the properties of Article are .*wordCount"),
+        ("ArticleWhere", LONG | {"valueInt": [1, 2]}, "give one value, or use ContainsAny"),
+        ("ArticleWhere", LONG | {"operator": "ContainsAny"}, "put the value in a list"),
+        ("ArticleWhere", LONG | {"operator": "Like"}, "Like is for texts.*use one of Equal"),
+        ("ArticleWhere", LONG | {"path": ["len(rating)"]}, "has no length"),
+        ("ArticleWhere", LONG | {"path": ["details"]}, "filters can't compare"),
+        ("ArticleWhere", {"operator": "Not", "operands": [LONG, LONG]}, "combine them with And or Or"),
+        ("ArticleWhere", {"operator": "Equal", "operands": [LONG]}, "use And or Or"),
+        ("ArticleWhere", BY_RACHEL | {"valueText": "The"}, "one word that is not a stopword"),
+        ("ArticleWhere", BY_RACHEL | {"path": ["hasAuthors.name"]}, "A path through a reference is"),
+        ("ArticleWhere", BY_RACHEL | {"path": ["rating", "Author", "name"]}, "rating is not a reference"),
+        ("AuthorWhere", {"path": ["name"], "operator": "IsNull", "valueBoolean": True}, "no index for IsNull"),
+        ("AuthorWhere", LONG | {"path": ["len(name)"]}, "no index for len"),
+        ("ArticleProperty", "has_authors", "should be .*'wordCount'"),
+        ("ArticleSort", {"path": ["tags[0]"]}, "did you mean 'tags'"),
         ("ArticleSort", {"order": "asc"}, "needs the key 'path'"),
         ("ArticleSort", {"path": ["title"], "order": "up"}, "is 'up'"),
         ("ArticleSort", {"path": ["hasAuthors"]}, "don't sort by uuids or references"),
