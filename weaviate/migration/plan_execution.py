@@ -12,6 +12,7 @@ from weaviate._core.definitions import has_tenants, referred_classes
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import Patience
+from weaviate.data.blank_texts import forget_class, remember_created
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.migration import gate
 from weaviate.migration.changes_in_place import (
@@ -174,10 +175,17 @@ class _Run:
         work = _Execution(self, classes, inventory).run(plans)
         has_checkpoints = any(each.order or each.interrupted for each in plans)
         again = yield from self.lease.kept_during(work) if has_checkpoints else work
+        self._remember_changes(plans, classes, inventory)
         if again is None:
             return plan
         next_plan = yield from self.apply(again)
         return next_plan or plan
+
+    def _remember_changes(self, plans: Sequence[ClassPlan], classes: Sequence[WantedClass], before: Inventory) -> None:
+        """Update the classes that warnings know. The wanted definition is complete only for a class that is new."""
+        for plan in plans:
+            forget_class(self.connection, plan.name)
+        remember_created(self.connection, [each.definition for each in classes if not before.find(each.name)])
 
 
 def _announce(plan: MigrationPlan, options: ApplyOptions) -> None:
