@@ -10,6 +10,7 @@ import sys
 import time
 from collections import deque
 from contextlib import asynccontextmanager
+from functools import partial
 from math import inf
 from typing import TYPE_CHECKING, Any, cast
 
@@ -19,7 +20,7 @@ from weaviate.connect.pool import SMALL_REQUEST
 from weaviate.connect.transport import WAKE_SECONDS
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncGenerator
+    from collections.abc import AsyncGenerator, Callable
     from ssl import SSLContext
 
     from weaviate.connect.pool import Exchange
@@ -68,6 +69,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
     """
 
     _transport: asyncio.Transport
+    _poll: Callable[[], object]
     _waiter: asyncio.Future[None] | None = None
     _timer: asyncio.TimerHandle | None = None
     _waits_until = _timer_at = inf
@@ -89,8 +91,10 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         exchange = self._exchange
         if exchange.unsent:
             unsent, exchange.unsent = exchange.unsent, []
-            self._transport.writelines(unsent)
-            if (size := sum(map(len, unsent))) > SMALL_REQUEST:
+            if (size := sum(map(len, unsent))) <= SMALL_REQUEST:
+                self._transport.write(b"".join(unsent))
+            else:
+                self._transport.writelines(unsent)
                 exchange.begin_upload()
                 exchange.saw_written(size)
         if exchange.backlog:
@@ -174,11 +178,13 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         if info != "is_readable":
             return self._transport.get_extra_info(info)
         # The event loop may not have run since the server closed the connection.
-        return self._has_news or _has_input(self._transport.get_extra_info("socket").fileno())
+        lowest = self._below_tls[0] if self._below_tls else self._transport
+        return self._has_news or lowest.is_closing() or bool(self._poll())
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
         self._exchange.socket = transport.get_extra_info("socket")
+        self._poll = _poller(transport.get_extra_info("socket").fileno())
 
     def get_buffer(self, sizehint: int) -> memoryview:  # noqa: ARG002 - reads are small
         return self._buffer
@@ -240,14 +246,13 @@ async def _connect_to(family: int, address: tuple[Any, ...]) -> socket.socket:
     return connected
 
 
-def _has_input(descriptor: int) -> bool:
-    if descriptor < 0:
-        return True
+def _poller(descriptor: int) -> Callable[[], object]:
+    """Return a function whose result is true if a socket has input. It does not block."""
     if sys.platform == "win32":
-        return bool(select.select([descriptor], [], [], 0)[0])
+        return lambda: select.select([descriptor], [], [], 0)[0]
     poll = select.poll()
     poll.register(descriptor, select.POLLIN)
-    return bool(poll.poll(0))
+    return partial(poll.poll, 0)
 
 
 @asynccontextmanager

@@ -24,10 +24,13 @@ from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, rfc3
 from weaviate._core.server_faults import warn_of_far_properties
 from weaviate.connect.floats import json_number
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
+from weaviate.version import __version__
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
+
+USER_AGENT = ("user-agent", f"weaviate-typed/{__version__}")
 
 _DEFAULT_PORTS = {"http": 80, "https": 443}
 PRINTABLE = re.compile(r"[\x21-\x7e]+")

@@ -9,8 +9,7 @@ from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, cast
 
 from weaviate._core.arguments import check_type, path_text, type_name
-from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.transport import USER_AGENT
+from weaviate.connect.encoding import USER_AGENT, ServerUrl
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping
 from weaviate.warnings import Warnings
@@ -157,7 +156,7 @@ def _select_proxy(proxies: Mapping[str, str | None], server: ServerUrl) -> str |
 
 def default_headers(server: ServerUrl) -> dict[str, str]:
     """Return the headers that an HTTP client sends unasked. Firewalls reject requests that lack the first two."""
-    headers = dict([USER_AGENT, ("accept", "*/*")])
+    headers: dict[str, str] = dict([USER_AGENT, ("accept", "*/*")])
     # On loopback, compressing takes longer than sending.
     return headers if is_loopback(server) else headers | {"accept-encoding": "gzip"}
 

@@ -55,8 +55,8 @@ def _without_secrets(traceback: TracebackType | None) -> TracebackType | None:
         frame, instruction, line = traceback.tb_frame, traceback.tb_lasti, traceback.tb_lineno or 0
         module = f"{frame.f_globals.get('__name__')}."
         is_hidden = module.startswith(_HANDLERS) or (is_hidden and _is_helper(module))
-        if is_hidden and instruction >= 0:
-            frame, instruction = _blank_copy(frame, line), -1
+        if is_hidden:
+            frame, instruction = _blank_copy(frame, line), 0
         entries.append((frame, instruction, line))
         traceback = traceback.tb_next
     for entry in reversed(entries):

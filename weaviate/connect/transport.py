@@ -23,13 +23,10 @@ from weaviate.exceptions import (
     WeaviateConnectionError,
     WeaviateTimeoutError,
 )
-from weaviate.version import __version__
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
     from types import ModuleType
-
-USER_AGENT = ("user-agent", f"weaviate-typed/{__version__}")
 
 LARGE_BODY = 2**17
 """The size in bytes above which glibc maps each block separately, until `keep_freed_memory` is called."""

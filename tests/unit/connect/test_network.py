@@ -440,21 +440,25 @@ def test_https_goes_through_a_tunnel_and_the_proxy_sees_no_header_of_it(through)
     assert "proxy-authorization" not in heads[0].lower()
 
 
-def test_https_goes_through_a_tunnel_of_a_proxy_that_speaks_tls(through):
+@pytest.mark.parametrize("size", [0, 200_000])
+def test_https_goes_through_a_tunnel_of_a_proxy_that_speaks_tls(send, size):
+    post = Request("POST", "/v1/x", content=bytes(size) + b"end")
+
     def behave(exchange):
         exchange.socket.sendall(b"HTTP/1.1 200 X\r\n\r\n")
         incoming, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
         inner, request = server_context().wrap_bio(incoming, outgoing, server_side=True), b""
-        while not request and incoming.write(exchange.socket.recv(65536)):
+        while not request.endswith(post.content) and incoming.write(exchange.socket.recv(65536)):
             with suppress(ssl.SSLWantReadError):
-                request = inner.read(65536)
+                while part := inner.read(65536):
+                    request += part
             exchange.socket.sendall(outgoing.read())
         inner.write(b"HTTP/1.1 200 X\r\ncontent-length: 3\r\n\r\n[1]")
         exchange.socket.sendall(outgoing.read())
         return False
 
     with Loopback(behave, tls=server_context()) as proxy:
-        assert through(proxy.url, "https://localhost:9999").json() == [1]
+        assert send("https://localhost:9999", Network(proxy.url, verify=AUTHORITY), post, Deadline(5, 5)).json() == [1]
 
 
 def test_a_proxy_without_tls_is_named_instead_of_the_server(through):

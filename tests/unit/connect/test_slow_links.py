@@ -105,7 +105,7 @@ def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
             sockets.enter_context(socket.create_connection(("127.0.0.2", server.port)))
         patch.setattr(socket, "getaddrinfo", two_addresses)
 
-        connect(f"http://weaviate.test:{server.port}", KEY)
+        connect(f"http://localhost:{server.port}", KEY)
 
     assert paths(server) == ["ready", "meta"]
 
