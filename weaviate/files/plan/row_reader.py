@@ -271,7 +271,7 @@ class Destination:
         self.planned = {
             name for name, column in plan.columns.items() if column.first is not None or plan.source.has_cells
         }
-        self._empty = plan.empty_columns() if plan.source.is_cut else set()
+        self._empty = plan.empty_columns() if plan.source.is_cut else set[str]()
         self.planned -= self._empty
         self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
 
