@@ -54,26 +54,27 @@ def _slices(buffers: list[bytes], size: int) -> list[memoryview]:
 
 
 class _SocketIo(httpcore2.NetworkStream):
-    """Reads and writes a socket like httpcore2's stream, but without its slow context manager for mapping errors."""
+    """Reads and writes a socket like httpcore2's stream, but without its slow context manager for mapping errors.
+
+    The timeout is set only if it changes, because that takes a system call.
+    """
 
     def __init__(self, connected: socket) -> None:
         self._socket = connected
 
     def read(self, max_bytes: int, timeout: float | None = None) -> bytes:
         try:
-            self._socket.settimeout(timeout)
+            if timeout != self._socket.gettimeout():
+                self._socket.settimeout(timeout)
             return self._socket.recv(max_bytes)
         except OSError as error:
             raise (httpcore2.ReadTimeout if isinstance(error, TimeoutError) else httpcore2.ReadError)(error) from error
 
-    def write(self, buffer: bytes, timeout: float | None = None) -> None:
-        while buffer:  # `sendall` would have one timeout for all waits
-            buffer = buffer[self.write_some(buffer, timeout) :]
-
     def write_some(self, buffer: bytes | memoryview, timeout: float | None) -> int:
         """Write the beginning of a buffer, and return its size. After a timeout, the call can be repeated."""
         try:
-            self._socket.settimeout(timeout)
+            if timeout != self._socket.gettimeout():
+                self._socket.settimeout(timeout)
             return self._socket.send(buffer)
         except OSError as error:
             raise (httpcore2.WriteTimeout if isinstance(error, TimeoutError) else httpcore2.WriteError)(
@@ -102,7 +103,9 @@ class _Stream(httpcore2.NetworkStream):
             exchange.unsent = []
             try:
                 if sum(map(len, unsent)) <= SMALL_REQUEST:
-                    self._io.write(b"".join(unsent), exchange.read_timeout())
+                    rest = b"".join(unsent)
+                    while rest:
+                        rest = rest[self._write_some(rest) :]
                 else:
                     self._upload(unsent)
             except httpcore2.WriteError:
@@ -114,18 +117,19 @@ class _Stream(httpcore2.NetworkStream):
     def _upload(self, buffers: list[bytes]) -> None:
         exchange = self._exchange
         exchange.begin_upload()
-        if not isinstance(self._io, _SocketIo):  # httpcore2 can't repeat a write after a timeout
-            for part in _slices(buffers, SMALL_REQUEST):
-                self._io.write(bytes(part), exchange.read_timeout())
-                exchange.saw_written(len(part))
-            return
         # With TLS, a write may not return before the whole slice is sent.
         for part in _slices(buffers, SMALL_REQUEST if isinstance(exchange.socket, ssl.SSLSocket) else _SLICE):
             rest = part
             while rest:
-                size = self._wait_for(self._io.write_some, rest)
+                size = self._write_some(rest)
                 exchange.saw_written(size)
                 rest = rest[size:]
+
+    def _write_some(self, buffer: bytes | memoryview) -> int:
+        if isinstance(self._io, _SocketIo):
+            return self._wait_for(self._io.write_some, buffer)
+        self._io.write(bytes(buffer), self._exchange.read_timeout())  # httpcore2 can't repeat a write after a timeout
+        return len(buffer)
 
     def _wait_for(self, transfer: Callable[[ArgumentT, float], T], argument: ArgumentT) -> T:
         """Read or write in short waits. The read timeout starts again whenever more of the request has arrived."""
