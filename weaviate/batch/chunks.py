@@ -62,7 +62,8 @@ class Chunk:
     def by_credentials(self) -> list[Chunk]:
         """Split this chunk wherever the credentials of its items change. The chunks are in reverse order."""
         runs = groupby(self.items, lambda item: item.sender and item.sender.credentials)
-        return [replace(self, items=list(run)) for _, run in runs][::-1]
+        parts = [list(run) for _, run in runs]
+        return [replace(self, items=part) for part in reversed(parts)]
 
     def halves(self) -> list[Chunk]:
         """Split a chunk of several items into two halves by bytes, in reverse order."""
