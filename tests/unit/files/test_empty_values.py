@@ -45,6 +45,15 @@ def test_a_new_text_field_of_a_file_keeps_its_empty_values(books):
     assert books.column("meta") == [{"size": 1}, {"tags": ["sea"]}, {"tags": []}]
 
 
+@pytest.mark.parametrize("earlier", [[], [{"meta": {"size": 1}}]], ids=["new", "existing"])
+def test_a_null_does_not_make_a_list_of_texts_a_text(books, earlier):
+    books.load(earlier)
+
+    result = books.load(written([{"meta": {"tags": None}}, {"meta": {"tags": ["sea"]}}], "jsonl", books.folder))
+
+    assert result.stored == 2
+
+
 def test_a_uuid_from_the_content_includes_the_values_that_are_left_out(books):
     books.load([{"meta": {"name": "a", "size": None}, "more": {"size": []}}], uuid="content")
 

@@ -19,7 +19,6 @@ if TYPE_CHECKING:
 OBJECT_TYPES = frozenset({"object", "object[]"})
 
 _SCALARS = frozenset[type]({str, int, float, bool})
-_GUESSED_FOR_EMPTY = (["text"], ["text[]"])
 _MAX_DEPTH = 20
 
 
@@ -43,22 +42,23 @@ class EmptyValues:
     """Knows which empty values a property can store, and removes the others from its nested objects.
 
     `definition` is empty if the property has no data type yet. `surveyed` is the definition that the rows would give
-    it. Their new text fields count as known, because auto-schema gives these the right type even for an empty value.
+    it. Without a data type, an empty value is kept only if auto-schema derives the surveyed type from it.
     """
 
     def __init__(self, definition: JsonObject, surveyed: JsonObject | None = None) -> None:
         self._data_type: str = definition["dataType"][0] if definition else ""
-        in_rows = properties_by_name(surveyed or {})
-        fields = {name: item for name, item in in_rows.items() if item["dataType"] in _GUESSED_FOR_EMPTY}
-        fields |= properties_by_name(definition)
-        self._fields = {name: EmptyValues(item, in_rows.get(name)) for name, item in fields.items()}
+        self._surveyed_type: str = surveyed["dataType"][0] if surveyed else ""
+        known, in_rows = properties_by_name(definition), properties_by_name(surveyed or {})
+        self._fields = {name: EmptyValues(known.get(name, {}), in_rows.get(name)) for name in known | in_rows}
 
     def leaves_out(self, value: Any) -> bool:
         """Return True for an empty value that the property can't store, or that would decide its data type."""
         if not is_empty(value):
             return False
         if value is None:
-            return not self._data_type
+            return not self._data_type and self._surveyed_type != "text"
+        if not self._data_type:
+            return not (self._surveyed_type == "text[]" and is_empty_list(value))
         if is_mapping(value):
             return self._data_type != "object"
         if self._data_type == "object[]":

@@ -209,9 +209,8 @@ class ValueType:
             return True
         if self._item and self._item.kind == "reference":  # auto-schema lists the target class once per reference
             return True
-        # Auto-schema chooses text for null and []. A nested one without a type is left out, which may leave {}.
-        kind = (self._item or self).kind
-        is_text = kind == "text" or (kind is None and not self._depth)
+        # Auto-schema chooses text for a nested null, and text[] for [].
+        is_text = self.kind == "text" if self._depth else (self._item or self).kind in {"text", None}
         return (self._has_gaps and not is_text) or any(inner.misleads for inner in self._inner)
 
     def definition(self) -> JsonObject | None:
