@@ -13,6 +13,7 @@ from weaviate._core.definitions import (
     reference_targets,
     referred_classes,
     section,
+    vectorizers,
     without_named_vectors,
     without_properties,
 )
@@ -74,12 +75,26 @@ class ServerCopy:
                 unfinished.append(wanted)
             elif not any_definition:
                 _check_same(wanted, stored)
+            self._say_if_from_stand_in(wanted["class"], stored or wanted)
         target.run(schema_calls.create_classes, unfinished, self._say, existing)
         self._create_aliases({name for name, item in classes.items() if item["class"] == name})
         return classes
 
     def _say(self, name: str, text: str) -> None:
         self._report.say(f"{name}: the target {text}")
+
+    def _say_if_from_stand_in(self, name: str, at_target: JsonObject) -> None:
+        """Report vectors that go from local mode, where a function replaces all modules, under a real vectorizer."""
+        leaves_local_mode = (
+            self._source.connection.apis.is_local_mode and not self._target.connection.apis.is_local_mode
+        )
+        if leaves_local_mode and (modules := vectorizers(at_target)):
+            self._report.say(
+                f"{name}: the vectors come from local mode, but the target embeds with "
+                f"{' and '.join(modules)}. Unless that is the same model, searches and writes fail or give wrong "
+                'results. To embed the objects again, apply the class at the target with the vectorizer "none", and '
+                'then as it was: see the recipe "Change the embedding model"'
+            )
 
     def _is_unfinished(self, wanted: JsonObject, stored: JsonObject) -> bool:
         """Return True if an interrupted copy left the target's class incomplete.
