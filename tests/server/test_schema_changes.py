@@ -1,5 +1,7 @@
 """`schema.diff` and `schema.apply`: each kind of change keeps the objects, and leaves nothing else behind."""
 
+import json
+import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -94,6 +96,15 @@ def test_a_definition_that_the_server_refuses_leaves_nothing_behind(client, name
         client.schema.apply({"class": name, "vectorizer": "no-such-module"})
 
     assert classes_like(client, name) == [name]
+
+
+def test_the_descriptions_of_auto_schema_are_no_change(client, name):
+    client.data_object.create({"title": "Tides", "details": {"pages": 3}}, name)
+    of_another_day, count = re.subn(r"(:\d\d) 2\d{3}", r"\1 1999", json.dumps(client.schema.get(name)))
+
+    assert count == 4
+    assert not client.schema.diff(json.loads(of_another_day))
+    assert client.schema.diff(json.loads(of_another_day.replace("1999", "1999, for titles")))
 
 
 def compressed(kind, index="hnsw"):

@@ -8,7 +8,7 @@ import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from weaviate_codegen.classes.class_settings import settings_differences, stored_name
+from weaviate_codegen.classes.class_settings import is_by_auto_schema, settings_differences, stored_name
 from weaviate_codegen.output import parse_module
 
 if TYPE_CHECKING:
@@ -49,8 +49,16 @@ class _Declared:
                 pass
             case ast.AnnAssign(ast.Name("uuid"), ast.Attribute(attr="ObjectUuid")):  # modules before 0.6.0 lack it
                 pass
+            case ast.Expr(ast.Constant(str(text))) if _describes_nothing(text):
+                pass
             case _:
                 self.rest.append(ast.dump(line))
+
+
+def _describes_nothing(docstring: str) -> bool:
+    """Return True for the docstring of a class without a description, and for a description by auto-schema."""
+    text = " ".join(docstring.split())
+    return is_by_auto_schema(text) or re.fullmatch(r"An object of \w+\.", text) is not None
 
 
 def _plain_type(annotation: ast.expr) -> str:

@@ -8,7 +8,7 @@ import re
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate_codegen.classes.class_settings import settings_of
+from weaviate_codegen.classes.class_settings import is_by_auto_schema, settings_of
 from weaviate_codegen.errors import CodegenError, pointer
 
 if TYPE_CHECKING:
@@ -126,7 +126,7 @@ class Reader:
         return Class(
             name=name,
             identifier=self.identifiers[name],
-            description=_text(definition.get("description")),
+            description=_description(definition.get("description")),
             properties=properties,
             nested=tuple(nested),
             vectors=tuple(sorted(vectors)),
@@ -157,7 +157,7 @@ class Reader:
         name = definition["name"]
         names = _data_types(definition, where)
         first = names[0]
-        description = _text(definition.get("description"))
+        description = _description(definition.get("description"))
         if len(names) == 1 and first in _SCALARS:
             tokenization = definition.get("tokenization") or "word"
             return Property(name, (first,), attribute, _SCALARS[first], (), description, tokenization=tokenization)
@@ -263,8 +263,8 @@ def _setting(settings: Any, path: Iterable[str]) -> Any:
     return settings
 
 
-def _text(value: Any) -> str:
-    return " ".join(value.split()) if isinstance(value, str) else ""
+def _description(value: Any) -> str:
+    return " ".join(value.split()) if isinstance(value, str) and not is_by_auto_schema(value) else ""
 
 
 RESERVED = frozenset({"additional", "behind", "mro", "ref", "to_dict", "typing", "wv"})
