@@ -73,7 +73,7 @@ class RunLease:
         self._is_shared = not connection.is_in_process
         self.owner = f"{_LEASED if self._is_shared else 'run'} {uuid4().hex}"
         self._held: frozenset[str] = frozenset()
-        self._dead_owners: dict[str, str] = {}
+        self._dead_owners: set[str] = set()
 
     def wait_for_others(self, names: Sequence[str], inventory: Inventory) -> Flow[Inventory]:
         """Wait until no other run works on these classes, and return the server's classes at that time."""
@@ -86,7 +86,7 @@ class RunLease:
 
     def is_taken(self, name: str, inventory: Inventory) -> Flow[bool]:
         """Return True if another run has the lease for a class, and is not known to be dead."""
-        return self._is_shared and self._is_alive(name, (yield from _read_owner(name, inventory)))
+        return self._is_shared and self._is_alive((yield from _read_owner(name, inventory)))
 
     def can_wait(self, name: str, inventory: Inventory) -> Flow[bool]:
         """Return False if a run without a heartbeat owns the checkpoint of a class. Nothing shows whether it lives."""
@@ -128,18 +128,18 @@ class RunLease:
         yield from self._end(is_over, has_stopped)
         return result
 
-    def _is_alive(self, name: str, owner: str) -> bool:
-        return owner.startswith(_LEASED) and owner not in {self.owner, self._dead_owners.get(name)}
+    def _is_alive(self, owner: str) -> bool:
+        return owner.startswith(_LEASED) and owner not in {self.owner, *self._dead_owners}
 
     def _wait(self, name: str, inventory: Inventory) -> Flow[None]:
         last_sign = None
         silent_polls = 0
-        while self._is_alive(name, owner := (yield from _read_owner(name, inventory))):
-            heartbeat = None if owner == _LEASED else (yield from read_record(name, _HEARTBEAT_UUID))
+        while self._is_alive(owner := (yield from _read_owner(name, inventory))):
+            heartbeat = None if owner == _starting(name) else (yield from read_record(name, _HEARTBEAT_UUID))
             silent_polls = silent_polls + 1 if (owner, heartbeat) == last_sign else 0
             last_sign = owner, heartbeat
             if silent_polls == _SILENT_POLLS:
-                self._dead_owners[name] = owner
+                self._dead_owners.add(owner)
                 return
             yield Pause(_POLL_SECONDS)
 
@@ -167,10 +167,16 @@ class RunLease:
 
 
 def _read_owner(name: str, inventory: Inventory) -> Flow[str]:
-    """Return the owner of the checkpoint of a class. That is just `_LEASED` until its run has stored its name."""
+    """Return the owner of the checkpoint of a class."""
     if not has_checkpoint_class(name, inventory):
         return _NOBODY
     is_readable = not (yield from schema_calls.is_half_created(checkpoint_class(name), inventory))
     if is_readable and (stored := (yield from read_record(name))):
         return str(stored["properties"]["owner"])
-    return _LEASED if has_checkpoint_class(name, (yield from read_inventory(inventory.version))) else _NOBODY
+    inventory = yield from read_inventory(inventory.version)
+    return _starting(name) if has_checkpoint_class(name, inventory) else _NOBODY
+
+
+def _starting(name: str) -> str:
+    """Return the name for a run that has created the checkpoint class of `name`, and has stored nothing in it yet."""
+    return f"{_LEASED} for {name}"
