@@ -89,14 +89,16 @@ def test_type_checkers_accept_its_generated_classes(release):
 
 @pytest.mark.tools
 @pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
-def test_stubs_with_their_own_client_accept_right_calls_and_report_mistakes(checker, tmp_path):
+@pytest.mark.parametrize("version", ["0.6.0", "0.8.0"])
+def test_stubs_that_keep_their_checks_accept_right_calls_and_report_mistakes(version, checker, tmp_path):
     pytest.importorskip(checker)
-    program, pages = CHECKED_PROGRAM.read_text(), HERE / "0.6.0" / "pages"
-    for mode, folder in ("plain", pages), ("strict", pages / "strict"):
+    program, pages = CHECKED_PROGRAM.read_text(), HERE / version / "pages"
+    folders = {"plain": pages, "strict": pages / "strict"} if version == "0.6.0" else {"strict": pages / "strict"}
+    for mode, folder in folders.items():
         shutil.copy(folder / "library.pyi", tmp_path / f"{mode}_library.pyi")
         shutil.copy(folder / "library.py", tmp_path / f"{mode}_library.py")
         tmp_path.joinpath(f"{mode}.py").write_text(program.replace("from library ", f"from {mode}_library "))
-    files = "plain.py", "strict.py"
+    files = [f"{mode}.py" for mode in folders]
     mistakes = [number for number, line in enumerate(program.splitlines(), 1) if line.endswith("# mistake")]
 
     errors = [message for message in getattr(checkers, checker)(tmp_path, *files) if message.is_error]

@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
+    from weaviate.classes._typing.queries import CheckedClassWithoutTenants
     from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
     from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -748,6 +749,12 @@ class AsyncDataObject(Generic[Usable_contra]):
         after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[Untenanted]: ...
+    @overload
+    def iterate(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[PageOptions[A]],
+    ) -> AsyncIterator[A]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -902,6 +909,12 @@ class AsyncDataObject(Generic[Usable_contra]):
         progress: bool | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[Untenanted]: ...
+    @overload
+    def export(
+        self: AsyncDataObject[NeedsNoTenant],
+        class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[ExportOptions[A]],
+    ) -> AsyncExport[A]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,

@@ -11,7 +11,7 @@ from weaviate.async_client import AsyncRestT_co
 from weaviate.classes._typing import by_checker as checker
 from weaviate.classes._typing import checks, dicts, queries, tables
 from weaviate.classes._typing.by_checker import COMPUTED, Computed, NoResult, Unlisted
-from weaviate.classes._typing.generated import resources
+from weaviate.classes._typing.generated import resources as resources  # jedi ignores `__all__`
 from weaviate.classes._typing.rest import AsyncRest, Rest
 from weaviate.client import RestT_co
 from weaviate.gql.get import LinkTo

@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
+    from weaviate.classes._typing.queries import CheckedClassWithoutTenants
     from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
     from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -554,6 +555,12 @@ class DataObject(Generic[Usable_contra]):
         after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[Untenanted]: ...
+    @overload
+    def iterate(  # pyright reports this one for a forgotten tenant. Without it, it would ask for a `str`.
+        self: DataObject[NeedsNoTenant],
+        class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[PageOptions[A]],
+    ) -> Iterator[A]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -708,6 +715,12 @@ class DataObject(Generic[Usable_contra]):
         progress: bool | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[Untenanted]: ...
+    @overload
+    def export(  # pyright reports this one for a forgotten tenant. Without it, it would ask for a `str`.
+        self: DataObject[NeedsNoTenant],
+        class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[ExportOptions[A]],
+    ) -> Export[A]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,

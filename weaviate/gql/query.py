@@ -60,7 +60,7 @@ class Query(Generic[Text_co, State_contra]):
         self._connection = connection
         self._settings = settings or default_settings()
 
-    # The overloads that annotate `self` are for a `TypedClient`.
+    # The overloads that annotate `self` are for a `TypedClient`. jedi takes a string for a `type[A]`, so that is last.
     @overload
     def get(  # type: ignore[overload-overlap]
         self: Query[Never, TenantMissing],
@@ -90,9 +90,9 @@ class Query(Generic[Text_co, State_contra]):
     @overload
     def get(self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None) -> TypedGet[A, V, A]: ...
     @overload
-    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A, AnyName, A]: ...
-    @overload
     def get(self, class_name: str, properties: Properties | None = None) -> GetBuilder: ...
+    @overload
+    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A, AnyName, A]: ...
     def get(self, class_name: Any, properties: Any = None) -> GetBuilder | TypedGet[Any, Any, Any]:
         """Create a query that returns the objects of a class, with the selected `properties`.
 
@@ -148,9 +148,9 @@ class Query(Generic[Text_co, State_contra]):
     @overload
     def aggregate(self, class_name: WithVectorNames[A, V]) -> TypedAggregate[A, V]: ...
     @overload
-    def aggregate(self, class_name: type[A]) -> TypedAggregate[A]: ...
-    @overload
     def aggregate(self, class_name: str) -> AggregateBuilder: ...
+    @overload
+    def aggregate(self, class_name: type[A]) -> TypedAggregate[A]: ...
     def aggregate(self, class_name: Any) -> AggregateBuilder | TypedAggregate[Any]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
         if isinstance(class_name, type):

@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.stubs.signatures import Checker
-from weaviate_codegen.stubs.tenant_checks import NEEDS_TENANT
+from weaviate_codegen.stubs.tenant_checks import needs_tenant
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -52,8 +52,6 @@ class Methods:
     def signatures(self, definitions: Sequence[Signature]) -> list[Signature]:
         """Return the overloads of a method, or none if it stays as it is."""
         key = f"{self._resource}.{definitions[0].name}"
-        if key in NEEDS_TENANT:  # their overloads are for tenants or typed classes
-            definitions = definitions[-1:]
         writers: dict[str, Callable[[Signature], Iterator[Signature]]] = {
             "Query.get": self._query,
             "Query.aggregate": self._query,
@@ -69,13 +67,13 @@ class Methods:
             "Batch.update_objects": self._change_all,
             "Batch.import_objects": self._import,
         }
-        if key in writers:
+        if self._checker is Checker.OTHERS and needs_tenant(definitions):
+            written = _from_real_overloads(key, definitions)
+        elif key in writers:
             method = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
             written = list(writers[key](method))
-        elif self._checker is Checker.OTHERS and key in {"DataObject.delete", "DataObject.exists"}:
-            written = _with_level_by_position(definitions[-1])
-        elif self._checker is Checker.OTHERS:  # these check no name, so only a tenant needs a signature
-            written = list(definitions) if key in NEEDS_TENANT else []
+        elif self._checker is Checker.OTHERS:  # these check no name
+            written = []
         elif key in _DEFINITIONS:
             written = self._definition(definitions[-1], *_DEFINITIONS[key])
         else:
@@ -85,7 +83,7 @@ class Methods:
     # The methods that have no table
 
     def _with_strict_names(self, definitions: Sequence[Signature]) -> list[Signature]:
-        declared = list(definitions[:-1] or definitions)
+        declared = list(definitions[-1:] if needs_tenant(definitions) else definitions[:-1] or definitions)
         if [_strict(each) for each in declared] == declared:
             return []
         return [*map(self._strict, declared), *(form for each in declared for form in self._computed(each))]
@@ -101,9 +99,6 @@ class Methods:
         return [*exact, *self._computed(method), self._built(method, name)]
 
     def _import(self, method: Signature) -> Iterator[Signature]:
-        if self._checker is Checker.OTHERS:
-            yield method
-            return
         by_property = method.required_keyword("uuid", "Selectable[A]")
         yield self._strict(method.typed(class_name="ClassName", uuid="UuidSource"))
         yield by_property.typed(class_name="type[A]")
@@ -114,11 +109,6 @@ class Methods:
 
     def _write(self, method: Signature) -> Iterator[Signature]:
         no_model = method.type_of("data_object").removesuffix(" | Model")
-        if self._checker is Checker.OTHERS:
-            yield method.without("class_name").typed(data_object="Model")
-            yield method.typed(data_object=no_model, class_name="ClassName").required_up_to("class_name")
-            yield method.typed(data_object="Model", class_name="str").required_up_to("class_name")
-            return
         by_name = method.typed(data_object=no_model, class_name="ClassName").required_up_to("class_name")
         if method.name in {"replace", "update"}:
             by_name = by_name.typed(uuid="UUID").required_up_to("uuid")
@@ -141,7 +131,7 @@ class Methods:
         typed = list(self._typed_query(method))
         by_name = _left_to_table(method.typed(properties="Properties | None"))
         # Before the others, this saves time. But editors show the first overload, so that stays a typed one.
-        start = int(self._checker is Checker.PYRIGHT or (self._checker is Checker.OTHERS and method.name == "get"))
+        start = int(self._checker is not Checker.MYPY)
         yield from (*typed[:start], by_name, *typed[start:])
 
     def _typed_query(self, method: Signature) -> Iterator[Signature]:
@@ -228,10 +218,32 @@ class Methods:
         return method.required(name, "BuiltDict[Computed]").for_computed(self._checker)
 
 
-def _with_level_by_position(method: Signature) -> list[Signature]:
-    """Return overloads with which ty and pyrefly check a consistency level that follows a typed class."""
-    by_keyword = method.required_keyword("consistency_level", "str")
-    return [_with_enums(method), method.required("class_name", "str"), by_keyword]
+def _from_real_overloads(key: str, definitions: Sequence[Signature]) -> list[Signature]:
+    """Return the overloads of a method for ty and pyrefly, or none if the real ones serve."""
+    *declared, method = definitions
+    if method.type_of("data_object"):  # an object with its class name, as in v3
+        return [*declared, method.typed(data_object="Model", class_name="str").required_up_to("class_name")]
+    if key in {"DataObject.delete", "DataObject.exists"}:
+        return [form for each in declared for form in _with_level_by_position(each)]
+    if key.startswith("DataObject."):
+        typed = [_with_own_filters(each) for each in declared if each.self_type]
+        return [*typed, _left_to_table(method)]
+    return []
+
+
+def _with_level_by_position(method: Signature) -> Iterator[Signature]:
+    """Yield overloads with which ty and pyrefly check a consistency level that follows a typed class."""
+    yield _with_enums(method)
+    yield method.required_keyword("consistency_level", "str")
+    if not method.self_type:
+        yield method.required("class_name", "str")
+
+
+def _with_own_filters(method: Signature) -> Signature:
+    """Let `iterate` and `export` take only the filters and properties of their class, on a `TenantClient` too."""
+    if method.name.startswith("get"):
+        return method
+    return method.typed(**{"**options": re.sub(r"^Unpack\[(\w+)\]$", r"Unpack[\1[A]]", method.type_of("**options"))})
 
 
 def _left_to_table(method: Signature) -> Signature:

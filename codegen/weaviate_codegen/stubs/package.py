@@ -46,7 +46,8 @@ _TYPING = "weaviate.classes._typing"
 _IMPORTS = {
     "collections.abc": "Sequence",
     "os": "PathLike",
-    "typing": "Any Generic Literal Never Self TypeVar Unpack overload",
+    "typing": "Any Generic Literal Never Self Unpack overload",
+    "typing_extensions": "TypeVar",
     "weaviate.aio.typed_queries": "AsyncTypedAggregate AsyncTypedGet",
     "weaviate.async_client": "AsyncClient AsyncRestT_co",
     "weaviate.classes.expressions": "Filterable Selectable Sized UseHasWordsOrFieldTokenization",
@@ -65,7 +66,7 @@ _IMPORTS = {
     ),
     f"{_TYPING}.for_pyright": (
         "ComputedDict ComputedDictsOr ComputedNamesOr FilterWithComputedOperator OperandsWithComputedOperator "
-        "SortWithComputedOrder"
+        "SortWithComputedOrder Checked InCalls"
     ),
 }
 """The names that overloads may use, beside those of the real signatures."""
@@ -120,9 +121,15 @@ def _module(docstring: str, lines: Iterable[str], sources: Sources, checker: Che
         name: home.format(checker=checker.value) for home, names in _IMPORTS.items() for name in names.split()
     }
     used = set(re.findall(r"(?<![\w.])\w+", re.sub(r'(?s)""".*?"""', "", body)))
-    imports = sorted(
-        f"import {name}\n" if home == name else f"from {home} import {name}\n"
-        for name, home in homes.items()
-        if name in used
-    )
-    return f"{_TOP.format(docstring=docstring)}\n{''.join(imports)}\n{body}"
+    imported: dict[str, list[str]] = {}
+    for name in sorted(used & homes.keys()):
+        imported.setdefault(homes[name], []).append(name)
+    imports = "".join(f"{_import(home, names)}\n" for home, names in sorted(imported.items()))
+    return f"{_TOP.format(docstring=docstring)}\n{imports}\n{body}"
+
+
+def _import(home: str, names: list[str]) -> str:
+    if names == [home]:
+        return f"import {home}"
+    wrapped = wrap(f"from {home} import ({', '.join(names)})")
+    return wrapped if "\n" in wrapped else f"from {home} import {', '.join(names)}"

@@ -6,16 +6,17 @@
 from __future__ import annotations
 
 import re
+import textwrap
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate_codegen.stubs.methods import Methods
-from weaviate_codegen.stubs.signatures import Checker, overloads
-from weaviate_codegen.stubs.tenant_checks import FOR_DECORATORS, NEEDS_TENANT, tenant_checks
+from weaviate_codegen.stubs.signatures import Checker, overloads, quoted
+from weaviate_codegen.stubs.tenant_checks import FOR_DECORATORS, needs_tenant, tenant_checks
 from weaviate_codegen.wrapping import wrap
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Iterator, Sequence
 
     from weaviate_codegen.stubs.signatures import Signature, Sources
 
@@ -70,6 +71,8 @@ _INVARIANT = ("_Checks", "_Client", "_Reference", "_String", "_Untenanted")
 _COVARIANT = sorted({*_TABLES.values(), "_Result", "_Selections"})
 VARIABLES = [
     '_State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)',
+    '_Check = TypeVar("_Check", covariant=True, default=Never)',
+    '_Usable = TypeVar("_Usable", contravariant=True, default=NeedsNoTenant)',
     *(f'{name} = TypeVar("{name}", bound=str)' for name in ("_KnownName", "_Vector")),
     *(f'{name} = TypeVar("{name}")' for name in _INVARIANT),
     *(f'{name} = TypeVar("{name}", covariant=True)' for name in _COVARIANT),
@@ -77,20 +80,11 @@ VARIABLES = [
 
 
 def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
-    """Yield the lines of the checks for tenants, and of the resources and the client, blocking and for asyncio."""
-    checks: dict[str, _Callable] = {}
-    for key in NEEDS_TENANT:
-        name, method = key.split(".")
-        definition = sources.methods(RESOURCES[name].modules[0], name)[method][-1]
-        # Messages show this name.
-        title = f"AddTenantTo{_title(key).removeprefix('DataObject')}"
-        signatures = tenant_checks(definition, key, checker)
-        if checker is Checker.MYPY and key in _TABLES:
-            signatures.insert(0, FOR_DECORATORS)
-        checks[key] = _Callable(title, signatures, checker)
-        yield from checks[key].lines()
+    """Yield the lines of the resources and the client, blocking and for asyncio."""
+    if checker is Checker.OTHERS:
+        yield "TYPE_CHECKING = False  # ty and pyrefly take this name for True. jedi sees the real methods."
     for name in RESOURCES:
-        yield from _resource(name, sources, checks, checker)
+        yield from _ResourceWriter(name, sources, checker).lines()
     for prefix in _PREFIXES:
         yield from _client(prefix, sources, checker)
 
@@ -107,6 +101,8 @@ class _Callable:
     @property
     def parameters(self) -> str:
         """Its type parameters in brackets. pyright puts a class without any before the other members of a union."""
+        if any(each.self_type for each in self.signatures):
+            return "[_Usable]"
         words = set(re.findall(r"\w+", " ".join(map(str, self.signatures))))
         used = [name for name in ("_State", *_NAMES.split(", "), "_Result") if name in words]
         used = used or ["_KnownName"] * (self.checker is Checker.PYRIGHT)
@@ -117,99 +113,132 @@ class _Callable:
 
     def lines(self) -> Iterator[str]:
         yield f"\nclass {self.name}(Method{f', Generic{self.parameters}' if self.parameters else ''}):"
-        yield from overloads([replace(each, name="__call__") for each in self.signatures], self.checker)
+        own = (each.on(re.sub(r"^\w+", self.name, each.self_type)) for each in self.signatures)
+        # Without a docstring here, editors show that of the union.
+        yield from overloads([replace(each, name="__call__", docstring="") for each in own], self.checker)
 
 
-def _resource(name: str, sources: Sources, checks: Mapping[str, _Callable], checker: Checker) -> Iterator[str]:
-    """Yield the signatures of a resource's methods, and its classes for both clients."""
-    blocking, awaited = (_methods(name, prefix, sources, checker) for prefix in _PREFIXES)
-    pairs = {
-        key: _signatures(key, blocking[key], awaited[key], checker)
-        for key in blocking
-        if key in _TABLES or key in checks
-    }
-    for signature in {each.name: each for pair in pairs.values() for each in pair}.values():
-        yield from signature.lines()
-    for index, (prefix, methods) in enumerate(zip(_PREFIXES, (blocking, awaited), strict=True)):
-        yield from _classes(name, prefix, methods, {key: pair[index] for key, pair in pairs.items()}, checks, checker)
+class _ResourceWriter:
+    """Writes the classes of one resource. A key such as "Batch.add_reference" stands for a method."""
 
+    def __init__(self, name: str, sources: Sources, checker: Checker) -> None:
+        self._name, self._checker = name, checker
+        self._real = {
+            prefix: {f"{name}.{method}": each for method, each in sources.methods(module, prefix + name).items()}
+            for prefix, module in zip(_PREFIXES, RESOURCES[name].modules, strict=True)
+        }
+        self._methods = {
+            prefix: {key: Methods(name, prefix, checker).signatures(each) for key, each in real.items()}
+            for prefix, real in self._real.items()
+        }
+        needing = [key for key, each in self._real[""].items() if needs_tenant(each)]
+        self._has_tenants = bool(needing)
+        self._checks = {key: self._tenant_check(key) for key in needing if checker is not Checker.OTHERS}
+        self._unions = {key: self._signatures(key) for key in self._real[""] if key in self._checks or self._table(key)}
 
-def _methods(name: str, prefix: str, sources: Sources, checker: Checker) -> dict[str, list[Signature]]:
-    definitions = sources.methods(RESOURCES[name].modules[bool(prefix)], f"{prefix}{name}")
-    writer = Methods(name, prefix, checker)
-    return {f"{name}.{method}": writer.signatures(each) for method, each in definitions.items()}
+    def lines(self) -> Iterator[str]:
+        """Yield the members of the unions, then the resource for both clients."""
+        signatures = {each.name: each for both in self._unions.values() for each in both.values()}
+        for member in *self._checks.values(), *signatures.values():
+            yield from member.lines()
+        for prefix in _PREFIXES:
+            if self._checker is Checker.PYRIGHT:
+                yield from self._views(prefix)
+            yield from self._checked(prefix)
+            if self._has_tenants:
+                yield from self._ready(prefix)
 
+    def _table(self, key: str) -> str | None:
+        """Return the table of a method. In ty and pyrefly, one without results would check nothing."""
+        table = _TABLES.get(key)
+        return None if self._checker is Checker.OTHERS and table in _WITHOUT_RESULTS else table
 
-def _signatures(
-    key: str, blocking: list[Signature], awaited: list[Signature], checker: Checker
-) -> tuple[_Callable, _Callable]:
-    """Return the signature of a method for both clients. They share a class if `await` is the only difference."""
-    name, async_name = _title(key), f"Async{_title(key)}"
-    if checker is Checker.OTHERS:  # pyrefly sorts a union by name too, and shows only its last member in editors
-        name, async_name = (re.sub("(?<=.)([A-Z])", r"_\1", each).lower() for each in (name, async_name))
-    result, *other_results = {each.returns for each in blocking}
-    if other_results or awaited != [replace(each, is_async=True) for each in blocking]:
-        return _Callable(name, blocking, checker), _Callable(async_name, awaited, checker)
-    shared = _Callable(name, [replace(each, returns="_Result", is_async=False) for each in awaited], checker)
-    return replace(shared, result=result), replace(shared, result=f"tables.Awaited[{result}]")
+    def _tenant_check(self, key: str) -> _Callable:
+        signatures = tenant_checks(self._real[""][key], self._checker)
+        if self._checker is Checker.MYPY and key in _TABLES:
+            signatures.insert(0, FOR_DECORATORS)
+        # Messages show this name.
+        return _Callable(f"AddTenantTo{_title(key).removeprefix('DataObject')}", signatures, self._checker)
 
+    def _signatures(self, key: str) -> dict[str, _Callable]:
+        """Return the signature of a method for both clients. They share a class if `await` is the only difference."""
+        blocking, awaited = (self._methods[prefix][key] for prefix in _PREFIXES)
+        names = {prefix: prefix + _title(key) for prefix in _PREFIXES}
+        if self._checker is Checker.OTHERS:  # pyrefly sorts a union by name, and shows only its last member in editors
+            names = {prefix: re.sub("(?<=.)([A-Z])", r"_\1", name).lower() for prefix, name in names.items()}
+        result, *other_results = {each.returns for each in blocking}
+        if other_results or awaited != [replace(each, is_async=True) for each in blocking]:
+            return {
+                prefix: _Callable(name, self._methods[prefix][key], self._checker) for prefix, name in names.items()
+            }
+        shared = _Callable(names[""], [replace(each, returns="_Result") for each in blocking], self._checker)
+        return {"": replace(shared, result=result), "Async": replace(shared, result=f"tables.Awaited[{result}]")}
 
-def _classes(
-    name: str,
-    prefix: str,
-    methods: Mapping[str, list[Signature]],
-    joined: Mapping[str, _Callable],
-    checks: Mapping[str, _Callable],
-    checker: Checker,
-) -> Iterator[str]:
-    """Yield the class of a resource, and its class for a client that has a tenant. `joined` methods are unions."""
-    checked, parameters = f"{prefix}Checked{name}", RESOURCES[name].parameters
-    yield "\n" + wrap(f"class {checked}({prefix}{name}, Generic[{parameters}]):")
-    body = list(_inner_resources(name, f"{prefix}Checked"))
-    for key, signatures in methods.items():
-        if key in joined:
-            body += _union(key, joined[key], checks.get(key))
+    def _views(self, prefix: str) -> Iterator[str]:
+        """Yield the classes through which pyright sees the real methods outside of calls. See `for_pyright.pyi`."""
+        for key in self._unions:
+            yield f"\nclass {prefix}Real{_title(key)}(InCalls[_Result, _Check, _Usable], {prefix}{self._name}):"
+            yield f"    __call__ = {prefix}{self._name}{'[TypedClass]' * self._has_tenants}.{key.partition('.')[2]}"
+
+    def _checked(self, prefix: str) -> Iterator[str]:
+        base, parameters = prefix + self._name, RESOURCES[self._name].parameters
+        usable = ", _Usable" * (self._has_tenants and self._checker is not Checker.MYPY)
+        if self._has_tenants and self._checker is Checker.OTHERS:
+            base += "[_Usable]"
+        yield "\n" + wrap(f"class {prefix}Checked{self._name}({base}, Generic[{parameters}{usable}]):")
+        body = list(self._inner_resources(f"{prefix}Checked", usable))
+        for key, signatures in self._methods[prefix].items():
+            if key in self._unions:
+                body += self._union(key, prefix, self._checks.get(key))
+            else:
+                own = [each.replaced("Usable_contra", "_Usable") for each in signatures]
+                body += overloads(own, self._checker, is_override=True)
+            if key == "Batch.configure":
+                body += overloads([replace(each, name="__call__") for each in signatures], self._checker)
+        yield from body or ["    ..."]
+
+    def _ready(self, prefix: str) -> Iterator[str]:
+        """Yield the class for a client that has a tenant."""
+        start = f"class {prefix}Ready{self._name}({prefix}Checked{self._name}[{RESOURCES[self._name].parameters}"
+        if self._checker is not Checker.MYPY:
+            yield "\n" + wrap(f"{start}, TypedClass]): ...")
+            return
+        yield "\n" + wrap(f"{start}]):")
+        yield from self._inner_resources(f"{prefix}Ready")
+        for key in self._checks:
+            yield from self._union(key, prefix, None)
+
+    def _inner_resources(self, prefix: str, usable: str = "") -> Iterator[str]:
+        for inner, resource in RESOURCES.items():
+            owner, attribute = resource.place.split(".")
+            if owner == self._name:
+                yield f"    {attribute}: {prefix}{inner}[{resource.parameters}{usable}]"
+
+    def _union(self, key: str, prefix: str, tenant_check: _Callable | None) -> Iterator[str]:
+        """Yield a method as the union of all that a call must fit, and the docstring that editors show for it.
+
+        pyright sorts a union by name. It infers a lambda from the last member, and explains only that member's errors
+        in full. So `Also` comes before the signature, and `Table` after it. For mypy, the signature comes last, as
+        `FOR_DECORATORS` explains.
+        """
+        method, members = self._real[prefix][key][-1], [str(self._unions[key][prefix])]
+        if tenant_check and self._checker is Checker.MYPY:
+            members.append(f"Also[{tenant_check}]")
+        if table := self._table(key):
+            if key == "Query.get" and self._checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
+                table += " | _Selections"
+            members.append(f"Also[{table}]" if table in _WITHOUT_RESULTS else f"Table[{table}]")
+        docstring = f"{textwrap.fill(f'`{method.call}`', 108)}\n\n{method.docstring}"
+        if self._checker is Checker.MYPY:
+            yield wrap(f"    {method.name}: {' | '.join([*members[1:], members[0]])}")
+        elif self._checker is Checker.PYRIGHT:
+            arguments = " | ".join(members) + (f", Also[{tenant_check}], _Usable" if tenant_check else "")
+            yield wrap(f"    {method.name}: Checked[{prefix}Real{_title(key)}[{arguments}]]")
+            yield quoted(docstring, indent=4)
         else:
-            body += overloads(signatures, checker, is_override=True)
-        if key == "Batch.configure":
-            body += overloads([replace(each, name="__call__") for each in signatures], checker)
-    yield from body or ["    ..."]
-
-    if needing := [key for key in joined if key in checks]:
-        yield "\n" + wrap(f"class {prefix}Ready{name}({checked}[{parameters}]):")
-        yield from _inner_resources(name, f"{prefix}Ready")
-        for key in needing:
-            yield from _union(key, joined[key], None)
-
-
-def _inner_resources(name: str, prefix: str) -> Iterator[str]:
-    for inner, resource in RESOURCES.items():
-        owner, attribute = resource.place.split(".")
-        if owner == name:
-            yield f"    {attribute}: {prefix}{inner}[{resource.parameters}]"
-
-
-def _union(key: str, signature: _Callable, tenant_check: _Callable | None) -> Iterator[str]:
-    """Yield a method as the union of all that a call must fit, and the docstring that editors show for it.
-
-    pyright sorts a union by name. It infers a lambda from the last member, and explains only that member's errors in
-    full. So `Also` comes before the signature, and `Table` after it. For mypy, the signature comes last, as
-    `FOR_DECORATORS` explains.
-    """
-    members, table = [str(signature)], _TABLES.get(key)
-    if tenant_check:
-        members.append(f"Also[{tenant_check}]")
-    if key == "Query.get" and signature.checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
-        members.append(f"Table[{table} | _Selections]")
-    elif table and table not in _WITHOUT_RESULTS:
-        members.append(f"Table[{table}]")
-    elif table and signature.checker is not Checker.OTHERS:  # there, it would check nothing
-        members.append(f"Also[{table}]")
-    if signature.checker is Checker.MYPY:
-        members.append(members.pop(0))
-    yield wrap(f"    {key.partition('.')[2]}: {' | '.join(members)}")
-    if signature.checker is not Checker.MYPY:
-        yield f'    """{signature.signatures[0].summary}"""'
+            yield "    if TYPE_CHECKING:"
+            yield wrap(f"        {method.name}: {' | '.join(members)}")
+            yield quoted(docstring, indent=8)
 
 
 def _title(key: str) -> str:

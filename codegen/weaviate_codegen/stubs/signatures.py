@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import builtins
 import re
+import textwrap
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import TYPE_CHECKING
@@ -53,6 +54,13 @@ class Signature:
         if any(item.default == "COMPUTED" for item in self.parameters):
             return "For a computed value."
         return re.split(r"(?<=\.)\s", self.docstring)[0]
+
+    @property
+    def call(self) -> str:
+        """The name and the parameters with their defaults, without types."""
+        untyped = self.typed(**{item.name: "" for item in self.parameters})
+        listed = str(untyped.on("")).partition("(self, ")[2].rpartition(") ->")[0]
+        return f"{self.name}({listed.replace(':  = ', '=').replace(': ', '')})"
 
     def type_of(self, name: str) -> str:
         """Return the type of a parameter, or ""."""
@@ -138,13 +146,16 @@ def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override:
     for index, signature in enumerate(distinct):
         if len(distinct) > 1:
             yield "    @overload"
-        if checker is Checker.MYPY or (checker is Checker.PYRIGHT and is_override):
+        if not signature.docstring or checker is Checker.MYPY or (checker is Checker.PYRIGHT and is_override):
             yield wrap(f"    {signature}")
             continue
-        text = signature.docstring if index == 0 else signature.summary
-        first, *others = text.replace("\\", "\\\\").splitlines()
         yield wrap(f"    {str(signature).removesuffix(' ...')}")
-        yield "\n".join([f'        """{first}', *(f"        {line}".rstrip() for line in others)]) + '"""'
+        yield quoted(signature.docstring if index == 0 else signature.summary, indent=8)
+
+
+def quoted(docstring: str, indent: int) -> str:
+    """Return the source code of a docstring."""
+    return textwrap.indent('"""' + docstring.replace("\\", "\\\\") + '"""', " " * indent)
 
 
 class Sources:
@@ -212,7 +223,8 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
         parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
     is_async, docstring = isinstance(node, ast.AsyncFunctionDef), ast.get_docstring(node) or ""
     returns = re.sub(r"^Self\w+$", "Self", _text(node.returns))  # a variable such as `SelfGet`
-    return Signature(node.name, tuple(parameters[1:]), returns, is_async, docstring=docstring)
+    self_type = parameters[0].type if parameters[0].type.endswith(("[NeedsNoTenant]", "[MultiTenant]")) else ""
+    return Signature(node.name, tuple(parameters[1:]), returns, is_async, self_type, docstring)
 
 
 def _text(annotation: ast.expr | None) -> str:

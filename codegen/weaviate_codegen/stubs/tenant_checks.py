@@ -1,6 +1,6 @@
-"""The signatures that refuse a call for a multi-tenant class if it has no tenant.
+"""Extends the tenant check of the real overloads to class names in strings, for mypy and pyright.
 
-They take anything for the other parameters. So they are few and short, and so is a checker's message about them.
+These signatures take anything for the other parameters. So they are few and short, and so are error messages.
 """
 
 from __future__ import annotations
@@ -11,30 +11,7 @@ from typing import TYPE_CHECKING
 from weaviate_codegen.stubs.signatures import Checker, Parameter, Signature
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-NEEDS_TENANT = {
-    "Batch.add_data_object": "NeedsNoTenant",
-    "Batch.add_reference": "Model",
-    "Batch.delete_objects": None,
-    "Batch.import_objects": None,
-    "DataObject.create": "NeedsNoTenant",
-    "DataObject.delete": None,
-    "DataObject.exists": None,
-    "DataObject.export": None,
-    "DataObject.get": None,
-    "DataObject.get_by_id": None,
-    "DataObject.iterate": None,
-    "DataObject.replace": "Model",
-    "DataObject.update": "Model",
-    "Reference.add": "Model",
-    "Reference.delete": "Model",
-    "Reference.update": "Model",
-}
-"""The methods that ask for a tenant, and the first argument with which they need none.
-
-An object that was read or written knows its tenant. That is why `update_objects` is not here.
-"""
+    from collections.abc import Iterator, Sequence
 
 FOR_DECORATORS = Signature("__call__", (Parameter("_", "Never", None, is_keyword=True),), "Never", is_async=False)
 """An overload that takes no call. Each table starts with the same.
@@ -45,31 +22,46 @@ parameters give `Any`, which takes every call. A third then gives a union, which
 
 _ARGS = Parameter("*args", "Any", None, is_keyword=False)
 _KWARGS = Parameter("**rest", "Any", None, is_keyword=True)
-_DOCSTRING = "Check the tenant."
 
 
-def tenant_checks(method: Signature, key: str, checker: Checker) -> list[Signature]:
+def needs_tenant(definitions: Sequence[Signature]) -> bool:
+    """Return True if the real overloads of a method ask for a tenant, and a stub does too.
+
+    Programs with a stub may call `update_objects` without one, because released stubs accept that.
+    """
+    return any(each.self_type for each in definitions) and definitions[-1].name != "update_objects"
+
+
+def tenant_checks(definitions: Sequence[Signature], checker: Checker) -> list[Signature]:
     """Return the overloads that accept each call of a method that has a tenant or needs none."""
+    method, first = definitions[-1], _object_without_tenant(definitions)
     anything = method.typed("Never", **{each.name: "Any" for each in method.parameters})
-    anything = replace(anything, is_async=False, docstring=_DOCSTRING)
-    checks = [*_without_tenant(anything, method, NEEDS_TENANT[key], checker), *_with_tenant(anything)]
+    anything = replace(anything, is_async=False)
+    checks = [*_without_tenant(anything, method, first), *_with_tenant(anything)]
     if checker is Checker.MYPY:
         # mypy reports the first overload that fits roughly. This one takes no call, and lists no names.
         checks.insert(0, _up_to(anything, _class_parameter(method), "ClassNeedsTenant", is_required=True))
-        checks += _for_mypy(anything, NEEDS_TENANT[key])
-    elif checker is Checker.PYRIGHT:
+        checks += _for_mypy(anything, first)
+    else:
         checks.append(_up_to(anything, _class_parameter(method), "Computed", is_required=True).for_computed(checker))
     return checks
 
 
-def _without_tenant(anything: Signature, method: Signature, first: str | None, checker: Checker) -> Iterator[Signature]:
+def _object_without_tenant(definitions: Sequence[Signature]) -> str | None:
+    """Return the type of a first argument with which a call needs no tenant. A stored object knows its own."""
+    firsts = {each.parameters[0].type for each in definitions}
+    if "Usable_contra" in firsts:
+        return "NeedsNoTenant"
+    return "Model" if "Model" in firsts else None
+
+
+def _without_tenant(anything: Signature, method: Signature, first: str | None) -> Iterator[Signature]:
     name = _class_parameter(method)
     if first and method.type_of("data_object"):  # a typed object takes only keywords
         yield replace(anything, parameters=(replace(anything.parameters[0], type=first), _KWARGS))
     elif first:
         yield _up_to(anything, method.parameters[0].name, first)
-    names = "str" if checker is Checker.OTHERS else "_Untenanted"
-    classes = f"{names} | type[NeedsNoTenant]"
+    classes = "_Untenanted | type[NeedsNoTenant]"
     if method.type_of(name).endswith("None") and not method.type_of("data_object"):  # an object may know its tenant
         yield _up_to(anything, name, f"{classes} | None")
     else:

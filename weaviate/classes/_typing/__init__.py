@@ -1,6 +1,7 @@
 """The types of `TypedClient` and of typed queries. Only type checkers read this folder.
 
-    tables.pyi              how a call is checked, and what the stub of a schema adds to that
+    tenancy.pyi             how the real methods ask for a tenant
+    tables.pyi              how the stub of `--client` checks a call by a class name
     queries.pyi             the query builders
     checks.pyi              how a clause learns the names of its class
     selections.pyi          how a result learns what its query selected

@@ -6,7 +6,7 @@ The type system has no such types, so each checker has its own way, and reads on
 * `BuiltDict`, `BuiltNames`, `BuiltNamesOr` and `BuiltPath` take a dict or a list in a variable.
 * `Unlisted` is a class name that no table needs to look up: `unchecked(name)`, and in pyright also a variable.
 * `AnyArgument` takes everything in ty and pyrefly, and nothing in the others.
-* `Also[X]` and `Table[X]` check a call as `X` does, but not a method that is passed as a value.
+* `Also[X]` and `Table[X]` check a call as `X` does. They are further members of the union that is a method.
 * `NoResult` is `Never`, as the result of a call that another member of a union answers.
 * `ByChecker[A, B]` is `B` in mypy, and `A` in the others.
 

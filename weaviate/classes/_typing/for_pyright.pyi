@@ -22,6 +22,7 @@ from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
 from weaviate.classes._typing.checks import Method, Unchecked, Widens
+from weaviate.classes._typing.tenancy import MultiTenant
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql.get import LinkTo
@@ -44,16 +45,20 @@ ByChecker = TypeAliasType("ByChecker", _T, type_params=(_T, _U))
 # the types that it infers for the arguments there replace those that the other members of the union need.
 NoResult = TypeVar("NoResult", bound=Never, default=Never)
 
-# pyright asks the descriptor only in a call. If the method is passed as a value, these members take any arguments.
-class _InCalls(Generic[_T_co, _U_co]):
-    def __get__(self, instance: object, owner: object, /) -> _T_co: ...
-    def __call__(self, *args: Any, **kwargs: Any) -> _U_co: ...
+# pyright asks a descriptor for `__call__` only in a call, which then must fit the union `_T_co`. In signature help, and
+# if the method is passed as a value, it uses the descriptor's own `__call__`. Each subclass has a real method there.
+# `_U_co` is the check for a tenant, and `_T_contra` has the classes that need none on this client.
+class InCalls(Generic[_T_co, _U_co, _T_contra]):
+    @overload
+    def __get__(self: InCalls[Any, Any, MultiTenant], instance: object, owner: object, /) -> _T_co: ...
+    @overload
+    def __get__(self, instance: object, owner: object, /) -> _T_co | _U_co: ...
 
-class Also(Method, Generic[_T_co]):
-    __call__: _InCalls[_T_co, Never]
+class Checked(Method, Generic[_T_co]):
+    __call__: _T_co
 
-class Table(Method, Generic[_T_co]):
-    __call__: _InCalls[_T_co, Any]
+class Also(Checked[_T_co]): ...
+class Table(Checked[_T_co]): ...
 
 # Strings
 

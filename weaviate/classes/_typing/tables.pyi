@@ -4,12 +4,14 @@ A method for objects, such as `client.data_object.create`, is a union of up to t
 
 * The signature, `DataObjectCreate` in `generated/resources.pyi`, checks typed classes, enum values and all options.
 * `AddTenantToCreate`, in the same file, checks only that a multi-tenant class has its tenant. A client with a
-  default tenant lacks this member.
+  default tenant lacks this member. It extends the check of `tenancy.pyi` to names.
 * The table, `_Writes` in the stub, has a row for each class. A row checks only what belongs to that class, and takes
   anything for the other parameters. So a new option needs no new stub.
 
 One of the three has the result, and the others return `NoResult`. A table starts with a row for decorators, and one for
 all typed classes, so a checker tries no other for them. It ends with the rows for computed values and error messages.
+
+ty and pyrefly check no names. They have the real overloads, and a union only where a table has the result.
 """
 
 from collections.abc import AsyncIterator, Coroutine, Iterator

@@ -5,63 +5,23 @@
 # mypy: ignore-errors
 
 from collections.abc import Sequence
-from typing import Any
-from typing import Generic
-from typing import Literal
-from typing import Never
-from typing import Self
-from typing import TypeVar
-from typing import Unpack
-from typing import overload
-from weaviate.classes._typing import checks
-from weaviate.classes._typing import dicts
-from weaviate.classes._typing import queries
-from weaviate.classes._typing import selections
-from weaviate.classes._typing.for_mypy import Additions
-from weaviate.classes._typing.for_mypy import AnySort
-from weaviate.classes._typing.for_mypy import BuiltDict
-from weaviate.classes._typing.for_mypy import BuiltNamesOr
-from weaviate.classes._typing.for_mypy import ByChecker
-from weaviate.classes._typing.for_mypy import Computed
-from weaviate.classes._typing.for_mypy import Either
-from weaviate.classes._typing.for_mypy import NoTypo
-from weaviate.classes._typing.for_mypy import Or
-from weaviate.classes._typing.for_mypy import Rough
-from weaviate.classes._typing.for_mypy import Unpacked
-from weaviate.classes._typing.for_mypy import Untyped
-from weaviate.classes._typing.for_mypy import Variable
-from weaviate.classes.expressions import Filterable
-from weaviate.classes.expressions import Sized
-from weaviate.classes.queries import Neighbor
-from weaviate.classes.queries import OtherText
-from weaviate.classes.queries import Row
-from weaviate.classes.queries import TypedAggregateQuery
-from weaviate.classes.queries import TypedGetQuery
-from weaviate.classes.record import A
-from weaviate.classes.record import Model
-from weaviate.classes.record import Ref
-from weaviate.classes.typed_conditions import Condition
-from weaviate.classes.typed_conditions import Ordering
+from typing import Any, Generic, Literal, Never, Self, Unpack, overload
+from typing_extensions import TypeVar
+from weaviate.classes._typing import checks, dicts, queries, selections
+from weaviate.classes._typing.for_mypy import (
+    Additions, AnySort, BuiltDict, BuiltNamesOr, ByChecker, Computed, Either, NoTypo, Or, Rough, Unpacked, Untyped,
+    Variable,
+)
+from weaviate.classes.expressions import Filterable, Sized
+from weaviate.classes.queries import Neighbor, OtherText, Row, TypedAggregateQuery, TypedGetQuery
+from weaviate.classes.record import A, Model, Ref
+from weaviate.classes.typed_conditions import Condition, Ordering
 from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.argument_checker import Ask
-from weaviate.gql.argument_checker import FusionName
-from weaviate.gql.argument_checker import NearText
-from weaviate.gql.argument_checker import NearVector
-from weaviate.gql.argument_checker import ProviderName
-from weaviate.gql.argument_checker import Sort
-from weaviate.gql.argument_checker import Where
+from weaviate.gql.argument_checker import Ask, FusionName, NearText, NearVector, ProviderName, Sort, Where
 from weaviate.gql.builder import VectorName
 from weaviate.gql.get import GetQuery
-from weaviate.gql.searches import Boost
-from weaviate.gql.searches import HybridFusion
-from weaviate.gql.searches import HybridOptions
-from weaviate.gql.searches import Media
-from weaviate.gql.searches import SearchOptions
-from weaviate.types import AnyDict
-from weaviate.types import JsonObject
-from weaviate.types import SequenceNotStr
-from weaviate.types import UUID
-from weaviate.types import Vector
+from weaviate.gql.searches import Boost, HybridFusion, HybridOptions, Media, SearchOptions
+from weaviate.types import AnyDict, JsonObject, SequenceNotStr, UUID, Vector
 
 _Self = TypeVar("_Self")
 _Same = TypeVar("_Same")

@@ -4,28 +4,20 @@
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
 
-from collections.abc import Awaitable
-from collections.abc import Callable
-from collections.abc import Mapping
-from typing import Literal
-from typing import Never
-from typing import Self
-from typing import overload
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Literal, Never, Self, overload
 from weaviate.aio.batch import AsyncBatch
 from weaviate.aio.data import AsyncDataObject
 from weaviate.aio.query import AsyncQuery
-from weaviate.async_client import AsyncClient
-from weaviate.async_client import AsyncRestT_co
+from weaviate.async_client import AsyncClient, AsyncRestT_co
 from weaviate.batch.crud_batch import Batch
 from weaviate.classes._typing import queries
 from weaviate.classes._typing.tenancy import NeedsNoTenant
-from weaviate.client import Client
-from weaviate.client import RestT_co
+from weaviate.client import Client, RestT_co
 from weaviate.config import Retry
 from weaviate.data.crud_data import DataObject
 from weaviate.gql.query import Query
-from weaviate.types import TimeoutConfig
-from weaviate.types import TypedClass
+from weaviate.types import TimeoutConfig, TypedClass
 
 
 class TypedClient(Client[RestT_co]):

@@ -4,108 +4,56 @@
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
 
-from collections.abc import AsyncIterator
-from collections.abc import Awaitable
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from os import PathLike
-from typing import Any
-from typing import Generic
-from typing import Literal
-from typing import Never
-from typing import Self
-from typing import TypeVar
-from typing import Unpack
-from typing import overload
+from typing import Any, Generic, Literal, Never, Self, Unpack, overload
+from typing_extensions import TypeVar
 from weaviate import responses
 from weaviate.aio.backup import AsyncBackup
 from weaviate.aio.batch import AsyncBatch
 from weaviate.aio.cluster import AsyncCluster
-from weaviate.aio.data import AsyncDataObject
-from weaviate.aio.data import AsyncReference
+from weaviate.aio.data import AsyncDataObject, AsyncReference
 from weaviate.aio.query import AsyncQuery
-from weaviate.aio.schema import AsyncProperty
-from weaviate.aio.schema import AsyncSchema
-from weaviate.aio.typed_queries import AsyncTypedAggregate
-from weaviate.aio.typed_queries import AsyncTypedGet
-from weaviate.async_client import AsyncClient
-from weaviate.async_client import AsyncRestT_co
-from weaviate.backup.backup import Backup
-from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import ClosedBackupLocation
-from weaviate.backup.backup_options import ClosedBackupOptions
-from weaviate.backup.backup_options import ClosedRestoreOptions
+from weaviate.aio.schema import AsyncProperty, AsyncSchema
+from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
+from weaviate.async_client import AsyncClient, AsyncRestT_co
+from weaviate.backup.backup import Backup, BackupInfo
+from weaviate.backup.backup_options import ClosedBackupLocation, ClosedBackupOptions, ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
-from weaviate.batch.results import ImportResult
-from weaviate.batch.results import UpdateResult
-from weaviate.batch.settings import Callback
-from weaviate.batch.settings import WeaviateErrorRetryConf
-from weaviate.classes._typing import dicts
-from weaviate.classes._typing import queries
-from weaviate.classes._typing import selections
-from weaviate.classes._typing import tables
+from weaviate.batch.results import ImportResult, UpdateResult
+from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
+from weaviate.classes._typing import dicts, queries, selections, tables
 from weaviate.classes._typing.checks import Method
-from weaviate.classes._typing.for_mypy import Also
-from weaviate.classes._typing.for_mypy import BuiltDict
-from weaviate.classes._typing.for_mypy import BuiltNames
-from weaviate.classes._typing.for_mypy import ClassNeedsTenant
-from weaviate.classes._typing.for_mypy import Computed
-from weaviate.classes._typing.for_mypy import Either
-from weaviate.classes._typing.for_mypy import NoResult
-from weaviate.classes._typing.for_mypy import ObjectNeedsTenant
-from weaviate.classes._typing.for_mypy import Or
-from weaviate.classes._typing.for_mypy import Rough
-from weaviate.classes._typing.for_mypy import Table
-from weaviate.classes._typing.for_mypy import Variable
+from weaviate.classes._typing.for_mypy import (
+    Also, BuiltDict, BuiltNames, ClassNeedsTenant, Computed, Either, NoResult, ObjectNeedsTenant, Or, Rough, Table,
+    Variable,
+)
 from weaviate.classes._typing.tenancy import NeedsNoTenant
-from weaviate.classes.expressions import Condition
-from weaviate.classes.expressions import Selectable
-from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
-from weaviate.classes.queries import Selection
-from weaviate.classes.queries import TypedAggregate
-from weaviate.classes.queries import TypedGet
-from weaviate.classes.record import A
-from weaviate.classes.record import Model
-from weaviate.classes.record import Typed
+from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
+from weaviate.classes.queries import Selection, TypedAggregate, TypedGet
+from weaviate.classes.record import A, Model, Typed
 from weaviate.classes.relations import ReferenceExpression
-from weaviate.client import Client
-from weaviate.client import RestT_co
+from weaviate.client import Client, RestT_co
 from weaviate.cluster.cluster import Cluster
 from weaviate.config import Retry
 from weaviate.data.crud_data import DataObject
-from weaviate.data.export import AsyncExport
-from weaviate.data.export import Export
+from weaviate.data.export import AsyncExport, Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
-from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import ClosedFileOptions
-from weaviate.files.sources import IfExists
-from weaviate.files.sources import Objects
-from weaviate.files.sources import UuidSource
-from weaviate.files.sources import VectorSource
-from weaviate.gql.argument_checker import LevelName
-from weaviate.gql.argument_checker import Where
+from weaviate.files.sources import AsyncObjects, ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
+from weaviate.gql.argument_checker import LevelName, Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
-from weaviate.schema.crud_schema import Schema
-from weaviate.schema.crud_schema import Tenant
+from weaviate.schema.crud_schema import Schema, Tenant
 from weaviate.schema.properties.crud_properties import Property
-from weaviate.schema.types import ClassSettings
-from weaviate.schema.types import PropertySettings
-from weaviate.types import AnyDict
-from weaviate.types import Backend
-from weaviate.types import ClassName
-from weaviate.types import JsonObject
-from weaviate.types import Output
-from weaviate.types import PydanticModel
-from weaviate.types import ShardStatus
-from weaviate.types import TimeoutConfig
-from weaviate.types import UUID
-from weaviate.types import VectorInput
+from weaviate.schema.types import ClassSettings, PropertySettings
+from weaviate.types import (
+    AnyDict, Backend, ClassName, JsonObject, Output, PydanticModel, ShardStatus, TimeoutConfig, UUID, VectorInput,
+)
 
 _State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
+_Check = TypeVar("_Check", covariant=True, default=Never)
+_Usable = TypeVar("_Usable", contravariant=True, default=NeedsNoTenant)
 _KnownName = TypeVar("_KnownName", bound=str)
 _Vector = TypeVar("_Vector", bound=str)
 _Checks = TypeVar("_Checks")
@@ -124,340 +72,6 @@ _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
-
-class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: ClassNeedsTenant, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Computed | Variable[_String], *args: Any, **rest: Any,
-    ) -> Never: ...
-
-class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: Any, where: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToCreate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToDelete(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToExists(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToExport(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
-
-class AddTenantToGet(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
-
-class AddTenantToGetById(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
-
-class AddTenantToIterate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
-
-class AddTenantToReplace(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToUpdate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, *, _: Never) -> Never: ...
-    @overload
-    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
-
-class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **rest: Any,
-    ) -> Never: ...
-
-class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **rest: Any,
-    ) -> Never: ...
-
-class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: ClassNeedsTenant, *args: Any,
-        **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never: ...
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed | Variable[_String],
-        *args: Any, **rest: Any,
-    ) -> Never: ...
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     @overload
@@ -630,6 +244,85 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     async def cancel_restore(
         self, backup_id: str, backend: Computed, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
+
+class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: ClassNeedsTenant, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, objects: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, objects: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Any, where: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
 
 class BatchAddDataObject(Method, Generic[_Result]):
     @overload
@@ -934,6 +627,84 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
         self, class_name: ClassName | None = None, *, output: Computed,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
+class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: ClassNeedsTenant, *args: Any,
+        **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed | Variable[_String],
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+
 class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
@@ -1060,6 +831,183 @@ class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Refere
     add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
     delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
     update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
+
+class AddTenantToCreate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: ObjectNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToReplace(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, data_object: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, data_object: BuiltDict[Computed], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToGetById(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
+
+class AddTenantToGet(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: ClassNeedsTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, class_name: Computed | Variable[_String], **rest: Any) -> Never: ...
+
+class AddTenantToIterate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
+
+class AddTenantToExport(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, *, _: Never) -> Never: ...
+    @overload
+    def __call__(self, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, where: BuiltDict[Computed], **rest: Any) -> Never: ...
+
+class AddTenantToDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
+
+class AddTenantToExists(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, uuid: Any, class_name: ClassNeedsTenant, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, uuid: Any, class_name: Computed | Variable[_String], *args: Any, **rest: Any) -> Never: ...
 
 class DataObjectCreate(Method, Generic[_Result]):
     @overload

@@ -4,87 +4,53 @@
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
 
-from collections.abc import AsyncIterator
-from collections.abc import Awaitable
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from os import PathLike
-from typing import Any
-from typing import Generic
-from typing import Literal
-from typing import Never
-from typing import Self
-from typing import TypeVar
-from typing import Unpack
-from typing import overload
-from weaviate import responses
+from typing import Any, Generic, Literal, Never, Self, Unpack, overload
+from typing_extensions import TypeVar
 from weaviate.aio.backup import AsyncBackup
 from weaviate.aio.batch import AsyncBatch
 from weaviate.aio.cluster import AsyncCluster
-from weaviate.aio.data import AsyncDataObject
-from weaviate.aio.data import AsyncReference
+from weaviate.aio.data import AsyncDataObject, AsyncReference
 from weaviate.aio.query import AsyncQuery
-from weaviate.aio.schema import AsyncProperty
-from weaviate.aio.schema import AsyncSchema
-from weaviate.aio.typed_queries import AsyncTypedAggregate
-from weaviate.aio.typed_queries import AsyncTypedGet
-from weaviate.async_client import AsyncClient
-from weaviate.async_client import AsyncRestT_co
+from weaviate.aio.schema import AsyncProperty, AsyncSchema
+from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
+from weaviate.async_client import AsyncClient, AsyncRestT_co
 from weaviate.backup.backup import Backup
 from weaviate.batch.crud_batch import Batch
-from weaviate.batch.results import ImportResult
 from weaviate.batch.results import UpdateResult
-from weaviate.classes._typing import dicts
-from weaviate.classes._typing import queries
-from weaviate.classes._typing import selections
-from weaviate.classes._typing import tables
+from weaviate.classes._typing import dicts, queries, selections
 from weaviate.classes._typing.checks import Method
-from weaviate.classes._typing.for_others import Also
-from weaviate.classes._typing.for_others import NoResult
-from weaviate.classes._typing.for_others import Table
-from weaviate.classes._typing.tenancy import NeedsNoTenant
-from weaviate.classes.expressions import Condition
-from weaviate.classes.expressions import Selectable
-from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
-from weaviate.classes.queries import Selection
-from weaviate.classes.queries import TypedAggregate
-from weaviate.classes.queries import TypedGet
-from weaviate.classes.record import A
-from weaviate.classes.record import Model
-from weaviate.classes.record import Typed
-from weaviate.classes.relations import ReferenceExpression
-from weaviate.client import Client
-from weaviate.client import RestT_co
+from weaviate.classes._typing.for_others import NoResult, Table
+from weaviate.classes._typing.queries import CheckedClassWithoutTenants
+from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
+from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
+from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
+from weaviate.classes.queries import Selection, TypedAggregate, TypedGet
+from weaviate.classes.record import A, Model, V
+from weaviate.client import Client, RestT_co
 from weaviate.cluster.cluster import Cluster
 from weaviate.config import Retry
+from weaviate.data import call_options
+from weaviate.data.call_options import (
+    ExactBatches, ExactExportOptions, ExactPageOptions, ExactPages, ExportOptions, FilteredBatches, FilteredPages,
+    ListOptions, PageOptions, ReadOptions, WriteOptions,
+)
 from weaviate.data.crud_data import DataObject
-from weaviate.data.export import AsyncExport
-from weaviate.data.export import Export
+from weaviate.data.export import AsyncExport, Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
-from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import ClosedFileOptions
-from weaviate.files.sources import IfExists
-from weaviate.files.sources import Objects
-from weaviate.files.sources import UuidSource
-from weaviate.files.sources import VectorSource
-from weaviate.gql.argument_checker import LevelName
-from weaviate.gql.argument_checker import Where
+from weaviate.files.sources import AsyncObjects, ClosedFileOptions, Objects, UuidSource, VectorSource
+from weaviate.gql.argument_checker import LevelName, Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
 from weaviate.schema.crud_schema import Schema
 from weaviate.schema.properties.crud_properties import Property
-from weaviate.types import AnyDict
-from weaviate.types import ClassName
-from weaviate.types import Output
-from weaviate.types import PydanticModel
-from weaviate.types import TimeoutConfig
-from weaviate.types import UUID
-from weaviate.types import VectorInput
+from weaviate.types import AnyDict, ClassName, PydanticModel, TimeoutConfig, TypedClass, UUID, VectorInput
 
 _State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
+_Check = TypeVar("_Check", covariant=True, default=Never)
+_Usable = TypeVar("_Usable", contravariant=True, default=NeedsNoTenant)
 _KnownName = TypeVar("_KnownName", bound=str)
 _Vector = TypeVar("_Vector", bound=str)
 _Checks = TypeVar("_Checks")
@@ -103,253 +69,7 @@ _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
-
-class AddTenantToBatchAddDataObject(Method):
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToBatchAddReference(Method):
-    @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToBatchDeleteObjects(Method):
-    @overload
-    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToBatchImportObjects(Method):
-    @overload
-    def __call__(self, objects: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-
-class AddTenantToCreate(Method):
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToDelete(Method):
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToExists(Method):
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToExport(Method):
-    @overload
-    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-
-class AddTenantToGet(Method):
-    @overload
-    def __call__(
-        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToGetById(Method):
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToIterate(Method):
-    @overload
-    def __call__(self, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-
-class AddTenantToReplace(Method):
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToUpdate(Method):
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, data_object: Any, class_name: str | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToReferenceAdd(Method):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToReferenceDelete(Method):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-
-class AddTenantToReferenceUpdate(Method):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: str | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
+TYPE_CHECKING = False  # ty and pyrefly take this name for True. jedi sees the real methods.
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     ...
@@ -357,12 +77,12 @@ class CheckedBackup(Backup, Generic[_KnownName]):
 class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ...
 
-class batch_add_data_object(Method, Generic[_Result]):
+class CheckedBatch(Batch[_Usable], Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, _Usable]):
     @overload
-    def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        tenant: str | None = None,
-    ) -> _Result:
+    def add_data_object(
+        self: Batch[NeedsNoTenant], data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None,
+    ) -> str:
         """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
         `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
@@ -371,114 +91,37 @@ class batch_add_data_object(Method, Generic[_Result]):
         If an earlier request or callback failed, this call raises that error and does not add the object. The object is
         then listed in `failed_objects` until you add it again."""
     @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
-        vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> _Result:
+    def add_data_object(
+        self, data_object: _Usable, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> str:
         """Add an object to the batch and return its uuid."""
     @overload
-    def __call__(
+    def add_data_object(
+        self: Batch[NeedsNoTenant], data_object: AnyDict | PydanticModel, class_name: ClassName,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, tenant: str | None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    def add_data_object(
+        self, data_object: AnyDict | PydanticModel, class_name: str | type[_Usable], uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    def add_data_object(
+        self: Batch[NeedsNoTenant], data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None,
+        vector: VectorInput | None, tenant: str | None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    def add_data_object(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
         tenant: str | None = None,
-    ) -> _Result:
+    ) -> str:
         """Add an object to the batch and return its uuid."""
-
-class batch_add_reference(Method, Generic[_Result]):
-    def __call__(
-        self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
-        from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
-        to_object_class_name: ClassName | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it.
-
-        If an earlier request or callback failed, this call raises that error and does not add the reference. The
-        reference is then listed in `failed_references` until you add it again."""
-
-class batch_import_objects(Method):
-    def __call__(
-        self, objects: Objects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
-
-class async_batch_import_objects(Method):
-    async def __call__(
-        self, objects: AsyncObjects, class_name: str | type[Typed], *, uuid: UuidSource | Selectable[Typed] = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
-
-class batch_update_objects(Method):
     @overload
-    def __call__(
+    def update_objects(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
@@ -507,7 +150,7 @@ class batch_update_objects(Method):
         the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
         string, so that the server computes a new vector. A second request then removes the property."""
     @overload
-    def __call__(
+    def update_objects(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
@@ -516,7 +159,7 @@ class batch_update_objects(Method):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
-    def __call__(
+    def update_objects(
         self, class_name: str, changes: AnyDict | Model | Objects, *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
@@ -525,9 +168,55 @@ class batch_update_objects(Method):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class async_batch_update_objects(Method):
+class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, TypedClass]): ...
+
+class AsyncCheckedBatch(
+    AsyncBatch[_Usable], Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, _Usable],
+):
     @overload
-    async def __call__(
+    async def add_data_object(
+        self: AsyncBatch[NeedsNoTenant], data_object: Model, *, uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None,
+    ) -> str:
+        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
+
+        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
+        be serialized raises here, and later changes to `data_object` have no effect.
+
+        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
+        then listed in `failed_objects` until you add it again."""
+    @overload
+    async def add_data_object(
+        self, data_object: _Usable, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    async def add_data_object(
+        self: AsyncBatch[NeedsNoTenant], data_object: AnyDict | PydanticModel, class_name: ClassName,
+        uuid: UUID | None = None, vector: VectorInput | None = None, *, tenant: str | None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    async def add_data_object(
+        self, data_object: AnyDict | PydanticModel, class_name: str | type[_Usable], uuid: UUID | None = None,
+        vector: VectorInput | None = None, tenant: str | None = None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    async def add_data_object(
+        self: AsyncBatch[NeedsNoTenant], data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None,
+        vector: VectorInput | None, tenant: str | None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    async def add_data_object(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        tenant: str | None = None,
+    ) -> str:
+        """Add an object to the batch and return its uuid."""
+    @overload
+    async def update_objects(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
@@ -556,7 +245,7 @@ class async_batch_update_objects(Method):
         the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
         string, so that the server computes a new vector. A second request then removes the property."""
     @overload
-    async def __call__(
+    async def update_objects(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
@@ -565,7 +254,7 @@ class async_batch_update_objects(Method):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
     @overload
-    async def __call__(
+    async def update_objects(
         self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
         where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False, all_objects: bool = False,
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
@@ -574,79 +263,9 @@ class async_batch_update_objects(Method):
     ) -> UpdateResult:
         """Change some properties of any number of objects, and keep their other properties and references."""
 
-class batch_delete_objects(Method, Generic[_Result]):
-    @overload
-    def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A], output: Output | str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted.
-
-        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
-        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
-        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
-
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
-    @overload
-    def __call__(
-        self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
-        output: Output | str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: Literal[True],
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-    @overload
-    def __call__(
-        self, class_name: str, where: Where | AnyDict | Condition[Any], output: Output | str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[str] | Also[AddTenantToBatchAddDataObject]
-    """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[None] | Also[AddTenantToBatchAddReference]
-    """Add a cross-reference to the batch."""
-    import_objects: batch_import_objects | Also[AddTenantToBatchImportObjects]
-    """Import any number of objects with the settings of this batch."""
-    update_objects: batch_update_objects
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: batch_delete_objects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects]
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[str]
-    """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[None]
-    """Add a cross-reference to the batch."""
-    import_objects: batch_import_objects
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: batch_delete_objects[responses.BatchDeleteResponse]
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject]
-    """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[tables.Awaited[None]] | Also[AddTenantToBatchAddReference]
-    """Add a cross-reference to the batch."""
-    import_objects: async_batch_import_objects | Also[AddTenantToBatchImportObjects]
-    """Import any number of objects with the settings of this batch."""
-    update_objects: async_batch_update_objects
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: (
-        batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]] | Also[AddTenantToBatchDeleteObjects]
-    )
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
-
-class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: batch_add_data_object[tables.Awaited[str]]
-    """Add an object to the batch and return its uuid."""
-    add_reference: batch_add_reference[tables.Awaited[None]]
-    """Add a cross-reference to the batch."""
-    import_objects: async_batch_import_objects
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: batch_delete_objects[tables.Awaited[responses.BatchDeleteResponse]]
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+class AsyncReadyBatch(
+    AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, TypedClass]
+): ...
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     ...
@@ -654,117 +273,541 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
 class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ...
 
-class reference_add(Method, Generic[_Result]):
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Add a reference."""
+class CheckedReference(Reference[_Usable], Generic[_KnownName, _Untenanted, _Reference, _Usable]):
+    ...
 
-class reference_delete(Method, Generic[_Result]):
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
-        from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference, TypedClass]): ...
 
-class reference_update(Method, Generic[_Result]):
-    def __call__(
-        self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
-        to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
-        to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+class AsyncCheckedReference(AsyncReference[_Usable], Generic[_KnownName, _Untenanted, _Reference, _Usable]):
+    ...
 
-class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[None] | Also[AddTenantToReferenceAdd]
-    """Add a reference."""
-    delete: reference_delete[None] | Also[AddTenantToReferenceDelete]
-    """Delete all references from the property to one target object."""
-    update: reference_update[None] | Also[AddTenantToReferenceUpdate]
-    """Replace all references of the property."""
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference, TypedClass]): ...
 
-class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[None]
-    """Add a reference."""
-    delete: reference_delete[None]
-    """Delete all references from the property to one target object."""
-    update: reference_update[None]
-    """Replace all references of the property."""
-
-class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[tables.Awaited[None]] | Also[AddTenantToReferenceAdd]
-    """Add a reference."""
-    delete: reference_delete[tables.Awaited[None]] | Also[AddTenantToReferenceDelete]
-    """Delete all references from the property to one target object."""
-    update: reference_update[tables.Awaited[None]] | Also[AddTenantToReferenceUpdate]
-    """Replace all references of the property."""
-
-class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: reference_add[tables.Awaited[None]]
-    """Add a reference."""
-    delete: reference_delete[tables.Awaited[None]]
-    """Delete all references from the property to one target object."""
-    update: reference_update[tables.Awaited[None]]
-    """Replace all references of the property."""
-
-class data_object_create(Method, Generic[_Result]):
+class data_object_get_by_id(Method, Generic[_Usable]):
     @overload
     def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        self: data_object_get_by_id[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self: data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ReadOptions],
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self: data_object_get_by_id[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[Untenanted], **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    ) -> NoResult: ...
+
+class async_data_object_get_by_id(Method, Generic[_Usable]):
+    @overload
+    async def __call__(
+        self: async_data_object_get_by_id[NeedsNoTenant], uuid: UUID,
+        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
+        **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get_by_id[NeedsNoTenant], uuid: UUID,
+        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[Untenanted],
+        **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    def __call__(
+        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> NoResult: ...
+
+class data_object_get(Method, Generic[_Usable]):
+    @overload
+    def __call__(
+        self: data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self: data_object_get[NeedsNoTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantListOptions],
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self: data_object_get[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ReadOptions],
+    ) -> A | None: ...
+    @overload
+    def __call__(
+        self: data_object_get[MultiTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ListOptions],
+    ) -> list[A]: ...
+    @overload
+    def __call__(
+        self: data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[Untenanted], **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    def __call__(
+        self: data_object_get[NeedsNoTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[Untenanted], **options: Unpack[ListOptions],
+    ) -> list[Untenanted]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult: ...
+
+class async_data_object_get(Method, Generic[_Usable]):
+    @overload
+    async def __call__(
+        self: async_data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get[NeedsNoTenant], uuid: None = None,
+        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
+        **options: Unpack[call_options.TenantListOptions],
+    ) -> list[A]: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ReadOptions],
+    ) -> A | None: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get[MultiTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[A], **options: Unpack[ListOptions],
+    ) -> list[A]: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
+        with_vector: bool = False, *, class_name: type[Untenanted], **options: Unpack[ReadOptions],
+    ) -> Untenanted | None: ...
+    @overload
+    async def __call__(
+        self: async_data_object_get[NeedsNoTenant], uuid: None = None,
+        additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[Untenanted],
+        **options: Unpack[ListOptions],
+    ) -> list[Untenanted]: ...
+    @overload
+    def __call__(
+        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
+        class_name: str | None = None, node_name: str | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
+    ) -> NoResult: ...
+
+class data_object_iterate(Method, Generic[_Usable]):
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantFilteredPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantExactPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantPageOptions[A]],
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExactPageOptions[A]],
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactPages[A]],
+    ) -> Iterator[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[MultiTenant], class_name: type[A], **options: Unpack[PageOptions[A]],
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[MultiTenant], class_name: type[A], **options: Unpack[ExactPageOptions[A]],
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: type[Untenanted],
+        **options: Unpack[ExactPageOptions[Untenanted]],
+    ) -> Iterator[Untenanted]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Iterator[Untenanted]: ...
+    @overload
+    def __call__(
+        self: data_object_iterate[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[PageOptions[A]],
+    ) -> Iterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> NoResult: ...
+
+class async_data_object_iterate(Method, Generic[_Usable]):
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantFilteredPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantExactPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantPageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExactPageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactPages[A]],
+    ) -> AsyncIterator[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[MultiTenant], class_name: type[A], **options: Unpack[PageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[MultiTenant], class_name: type[A], **options: Unpack[ExactPageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: type[Untenanted],
+        **options: Unpack[ExactPageOptions[Untenanted]],
+    ) -> AsyncIterator[Untenanted]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncIterator[Untenanted]: ...
+    @overload
+    def __call__(
+        self: async_data_object_iterate[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[PageOptions[A]],
+    ) -> AsyncIterator[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
+        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> NoResult: ...
+
+class data_object_export(Method, Generic[_Usable]):
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantFilteredBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantExactBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExactExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self: data_object_export[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactBatches[A]],
+    ) -> Export[Result]: ...
+    @overload
+    def __call__(
+        self: data_object_export[MultiTenant], class_name: type[A], **options: Unpack[ExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self: data_object_export[MultiTenant], class_name: type[A], **options: Unpack[ExactExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: type[Untenanted],
+        **options: Unpack[ExactExportOptions[Untenanted]],
+    ) -> Export[Untenanted]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Export[Untenanted]: ...
+    @overload
+    def __call__(
+        self: data_object_export[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[ExportOptions[A]],
+    ) -> Export[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> NoResult: ...
+
+class async_data_object_export(Method, Generic[_Usable]):
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantFilteredBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[call_options.TenantExactBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: type[A],
+        **options: Unpack[call_options.TenantExactExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[MultiTenant], class_name: SelectsStored[A, V, Owner, Tag, Result], *,
+        properties: ItemList[Owner, Tag], **options: Unpack[ExactBatches[A]],
+    ) -> AsyncExport[Result]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[MultiTenant], class_name: type[A], **options: Unpack[ExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[MultiTenant], class_name: type[A], **options: Unpack[ExactExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: type[Untenanted],
+        **options: Unpack[ExactExportOptions[Untenanted]],
+    ) -> AsyncExport[Untenanted]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = None, vectors: bool | Sequence[str] = False,
+        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
+        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncExport[Untenanted]: ...
+    @overload
+    def __call__(
+        self: async_data_object_export[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
+        **options: Unpack[ExportOptions[A]],
+    ) -> AsyncExport[A]: ...
+    @overload
+    def __call__(
+        self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> NoResult: ...
+
+class CheckedDataObject(
+    DataObject[_Usable],
+    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, _Usable],
+):
+    reference: CheckedReference[_KnownName, _Untenanted, _Reference, _Usable]
+    @overload
+    def create(
+        self: DataObject[NeedsNoTenant], data_object: Model, *, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None,
+    ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
+        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
+        '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
     @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
+    def create(
+        self, data_object: _Usable, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    def create(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    def create(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable],
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    ) -> str:
         """Create an object and return its uuid."""
     @overload
-    def __call__(
+    def create(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID | None, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    def create(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    ) -> str:
         """Create an object and return its uuid."""
-
-class data_object_update(Method, Generic[_Result]):
     @overload
-    def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None:
         """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
 
         None removes a property. References in a dict are appended to the stored references. For an object of a typed
         class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
+        >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
+        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
+        {'title': 'Currents', 'words': 3}"""
     @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    def update(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> None:
         """Change some properties of an object."""
     @overload
-    def __call__(
+    def update(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable], uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    def update(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    def update(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    ) -> None:
         """Change some properties of an object."""
-
-class data_object_replace(Method, Generic[_Result]):
     @overload
-    def __call__(
-        self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    def replace(self, data_object: Model, **options: Unpack[WriteOptions]) -> None:
         """Replace an object. Properties and vectors that are not given are removed.
 
         If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
@@ -772,27 +815,38 @@ class data_object_replace(Method, Generic[_Result]):
 
         To keep your vectors, the call first reads the stored vectors and the class definition."""
     @overload
-    def __call__(
-        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
-        uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    def replace(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> None:
         """Replace an object."""
     @overload
-    def __call__(
+    def replace(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable], uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None:
+        """Replace an object."""
+    @overload
+    def replace(
+        self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> None:
+        """Replace an object."""
+    @overload
+    def replace(
         self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> _Result:
+    ) -> None:
         """Replace an object."""
+    if TYPE_CHECKING:
+        get_by_id: data_object_get_by_id[_Usable] | Table[_Objects]
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
 
-class data_object_get_by_id(Method):
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
+        Return the object with this uuid, or None if it does not exist.
 
         If `class_name` is a typed class, the result is an instance of that class.
 
@@ -801,106 +855,24 @@ class data_object_get_by_id(Method):
         >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
         >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
         {'title': 'Tides'}"""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
+    if TYPE_CHECKING:
+        get: data_object_get[_Usable] | Table[_Pages]
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
 
-class async_data_object_get_by_id(Method):
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
-
-        If `class_name` is a typed class, the result is an instance of that class."""
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
-
-class data_object_get(Method):
-    @overload
-    def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+        Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
         Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
         instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
         [True]}`. To read a whole class, use `iterate`.
 
         If your key may read only one tenant, a page takes one request for each object."""
-    @overload
-    def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
+    if TYPE_CHECKING:
+        iterate: data_object_iterate[_Usable] | Table[_Iterations]
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
 
-class async_data_object_get(Method):
-    @overload
-    async def __call__(
-        self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
-
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
-
-        If your key may read only one tenant, a page takes one request for each object."""
-    @overload
-    async def __call__(
-        self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
-        class_name: type[A], node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
-    @overload
-    def __call__(
-        self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
-        class_name: str | None = None, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
-        after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
-
-class data_object_iterate(Method):
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Iterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
@@ -918,106 +890,12 @@ class data_object_iterate(Method):
         ...     uuid = client.data_object.create({"title": title}, "Article")
         >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
         ['Currents', 'Tides']"""
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Iterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    if TYPE_CHECKING:
+        export: data_object_export[_Usable] | Table[_Exports]
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
 
-class async_data_object_iterate(Method):
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
-
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
-
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
-
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
-        include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-
-class data_object_export(Method):
-    @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Export[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
         Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
         Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
@@ -1047,50 +925,255 @@ class data_object_export(Method):
         ...         print(article["properties"])
         {'title': 'Tides', 'wordCount': 300}"""
     @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Export[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    def delete(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: dicts.Level | None = None, *, tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
-class async_data_object_export(Method):
+        Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
+        object raises `UnexpectedStatusCodeException`."""
     @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncExport[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+    def delete(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def delete(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def delete(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None, *, consistency_level: str,
+        tenant: str | None = None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def delete(
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def delete(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None,
+        consistency_level: dicts.Level | None, tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def delete(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *, consistency_level: str,
+        tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: dicts.Level | None = None, *, tenant: str | None,
+    ) -> bool:
+        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    def exists(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    def exists(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None, *, consistency_level: str,
+        tenant: str | None = None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    def exists(
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None,
+        consistency_level: dicts.Level | None, tenant: str | None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    def exists(
+        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *, consistency_level: str,
+        tenant: str | None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+
+class ReadyDataObject(
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, TypedClass]
+): ...
+
+class AsyncCheckedDataObject(
+    AsyncDataObject[_Usable],
+    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, _Usable],
+):
+    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference, _Usable]
+    @overload
+    async def create(
+        self: AsyncDataObject[NeedsNoTenant], data_object: Model, *, uuid: UUID | None = None,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None,
+    ) -> str:
+        """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
+
+        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
+    @overload
+    async def create(
+        self, data_object: _Usable, *, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    async def create(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    async def create(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable],
+        uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    async def create(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID | None, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    async def create(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> str:
+        """Create an object and return its uuid."""
+    @overload
+    async def update(self, data_object: Model, **options: Unpack[WriteOptions]) -> None:
+        """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
+
+        None removes a property. References in a dict are appended to the stored references. For an object of a typed
+        class, only the properties that changed since it was read are sent, and changed references replace the stored
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
+    @overload
+    async def update(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    async def update(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable], uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    async def update(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    async def update(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> None:
+        """Change some properties of an object."""
+    @overload
+    async def replace(self, data_object: Model, **options: Unpack[WriteOptions]) -> None:
+        """Replace an object. Properties and vectors that are not given are removed.
+
+        If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
+        yourself are kept. Vectorizers compute their vectors again.
+
+        To keep your vectors, the call first reads the stored vectors and the class definition."""
+    @overload
+    async def replace(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, *, tenant: str | None,
+    ) -> None:
+        """Replace an object."""
+    @overload
+    async def replace(
+        self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: str | type[_Usable], uuid: UUID,
+        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> None:
+        """Replace an object."""
+    @overload
+    async def replace(
+        self: AsyncDataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
+        class_name: ClassName, uuid: UUID, vector: VectorInput | None,
+        consistency_level: ConsistencyLevel | LevelName | str | None, tenant: str | None,
+    ) -> None:
+        """Replace an object."""
+    @overload
+    async def replace(
+        self, data_object: Model, class_name: str, uuid: UUID | None = None, vector: VectorInput | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+    ) -> None:
+        """Replace an object."""
+    if TYPE_CHECKING:
+        get_by_id: async_data_object_get_by_id[_Usable] | Table[_Objects]
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
+
+        Return the object with this uuid, or None if it does not exist.
+
+        If `class_name` is a typed class, the result is an instance of that class."""
+    if TYPE_CHECKING:
+        get: async_data_object_get[_Usable] | Table[_Pages]
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+        Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+
+        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+        [True]}`. To read a whole class, use `iterate`.
+
+        If your key may read only one tenant, a page takes one request for each object."""
+    if TYPE_CHECKING:
+        iterate: async_data_object_iterate[_Usable] | Table[_Iterations]
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
+
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+
+        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+        each object."""
+    if TYPE_CHECKING:
+        export: async_data_object_export[_Usable] | Table[_Exports]
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
         Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
         Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
@@ -1112,174 +1195,98 @@ class async_data_object_export(Method):
         majority of the replicas is available, each page takes one more request, which checks whether a node has come
         back. A key with few permissions needs more requests, as in `iterate`."""
     @overload
-    def __call__(
-        self, class_name: selections.SelectsStored[A, _Vector, selections.Owner, selections.Tag, selections.Result], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncExport[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: type[A], *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    @overload
-    def __call__(
-        self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
-        tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-
-class data_object_delete(Method, Generic[_Result]):
-    @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> _Result:
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: dicts.Level | None = None, *, tenant: str | None,
+    ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
 
         Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
         object raises `UnexpectedStatusCodeException`."""
     @overload
-    def __call__(
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    async def delete(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    async def delete(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None, *, consistency_level: str,
+        tenant: str | None = None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    async def delete(
         self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None,
-    ) -> _Result:
+    ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: str,
-        tenant: str | None = None,
-    ) -> _Result:
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None,
+        consistency_level: dicts.Level | None, tenant: str | None,
+    ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-
-class data_object_exists(Method, Generic[_Result]):
     @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, consistency_level: dicts.Level | None = None,
-        tenant: str | None = None,
-    ) -> _Result:
+    async def delete(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> None:
+        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
+    @overload
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
+        consistency_level: dicts.Level | None = None, *, tenant: str | None,
+    ) -> bool:
         """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
-        tenant: str | None = None,
-    ) -> _Result:
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> bool:
         """Return True if the object exists on the server."""
     @overload
-    def __call__(
-        self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: str,
+    async def exists(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None,
+        consistency_level: dicts.Level | None = None, tenant: str | None = None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    async def exists(
+        self, uuid: UUID | Model, class_name: str | type[_Usable] | None = None, *, consistency_level: str,
         tenant: str | None = None,
-    ) -> _Result:
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    async def exists(
+        self, uuid: UUID | Model, class_name: str, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        tenant: str | None = None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None,
+        consistency_level: dicts.Level | None, tenant: str | None,
+    ) -> bool:
+        """Return True if the object exists on the server."""
+    @overload
+    async def exists(
+        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *,
+        consistency_level: str, tenant: str | None,
+    ) -> bool:
         """Return True if the object exists on the server."""
 
-class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
-):
-    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[str] | Also[AddTenantToCreate]
-    """Create an object and return its uuid."""
-    update: data_object_update[None] | Also[AddTenantToUpdate]
-    """Change some properties of an object."""
-    replace: data_object_replace[None] | Also[AddTenantToReplace]
-    """Replace an object."""
-    get_by_id: data_object_get_by_id | Also[AddTenantToGetById] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: data_object_get | Also[AddTenantToGet] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: data_object_iterate | Also[AddTenantToIterate] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: data_object_export | Also[AddTenantToExport] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[None] | Also[AddTenantToDelete]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[bool] | Also[AddTenantToExists]
-    """Return True if the object exists on the server."""
-
-class ReadyDataObject(
-    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
-):
-    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[str]
-    """Create an object and return its uuid."""
-    update: data_object_update[None]
-    """Change some properties of an object."""
-    replace: data_object_replace[None]
-    """Replace an object."""
-    get_by_id: data_object_get_by_id | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: data_object_get | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: data_object_iterate | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: data_object_export | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[None]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[bool]
-    """Return True if the object exists on the server."""
-
-class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
-):
-    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[tables.Awaited[str]] | Also[AddTenantToCreate]
-    """Create an object and return its uuid."""
-    update: data_object_update[tables.Awaited[None]] | Also[AddTenantToUpdate]
-    """Change some properties of an object."""
-    replace: data_object_replace[tables.Awaited[None]] | Also[AddTenantToReplace]
-    """Replace an object."""
-    get_by_id: async_data_object_get_by_id | Also[AddTenantToGetById] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: async_data_object_get | Also[AddTenantToGet] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: async_data_object_iterate | Also[AddTenantToIterate] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: async_data_object_export | Also[AddTenantToExport] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[tables.Awaited[None]] | Also[AddTenantToDelete]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[tables.Awaited[bool]] | Also[AddTenantToExists]
-    """Return True if the object exists on the server."""
-
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
-):
-    reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: data_object_create[tables.Awaited[str]]
-    """Create an object and return its uuid."""
-    update: data_object_update[tables.Awaited[None]]
-    """Change some properties of an object."""
-    replace: data_object_replace[tables.Awaited[None]]
-    """Replace an object."""
-    get_by_id: async_data_object_get_by_id | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: async_data_object_get | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: async_data_object_iterate | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: async_data_object_export | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: data_object_delete[tables.Awaited[None]]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: data_object_exists[tables.Awaited[bool]]
-    """Return True if the object exists on the server."""
+    AsyncCheckedDataObject[
+        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, TypedClass,
+    ]
+): ...
 
 class query_get(Method, Generic[_State]):
     @overload
@@ -1289,25 +1296,14 @@ class query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.query.get("Article", ["title"]).with_limit(2).build()
-        '{Get{Article(limit:2){title}}}'
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self,
@@ -1315,28 +1311,23 @@ class query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
         properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
 
 class async_query_get(Method, Generic[_State]):
     @overload
@@ -1346,20 +1337,14 @@ class async_query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self,
@@ -1367,76 +1352,86 @@ class async_query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result],
         properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
         properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks], properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
 
 class query_aggregate(Method, Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
-    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> TypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
 
 class async_query_aggregate(Method, Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
-    @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
-    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
+    @overload
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
-    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: query_get[_State] | Table[_Gets]
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: query_aggregate[_State] | Table[_Aggregates]
-    """Create a query for metrics of a class: counts, means, most frequent values."""
+    if TYPE_CHECKING:
+        get: query_get[_State] | Table[_Gets]
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`.
+
+        >>> import weaviate
+        >>> client = weaviate.Client(":memory:")
+        >>> client.query.get("Article", ["title"]).with_limit(2).build()
+        '{Get{Article(limit:2){title}}}'
+
+        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+        objects. By default, it selects the uuid and all properties except references and blobs."""
+    if TYPE_CHECKING:
+        aggregate: query_aggregate[_State] | Table[_Aggregates]
+        """`aggregate(class_name)`
+
+        Create a query for metrics of a class: counts, means, most frequent values."""
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: async_query_get[_State] | Table[_Gets]
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: async_query_aggregate[_State] | Table[_Aggregates]
-    """Create a query for metrics of a class: counts, means, most frequent values."""
+    if TYPE_CHECKING:
+        get: async_query_get[_State] | Table[_Gets]
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`.
+
+        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+        objects. By default, it selects the uuid and all properties except references and blobs."""
+    if TYPE_CHECKING:
+        aggregate: async_query_aggregate[_State] | Table[_Aggregates]
+        """`aggregate(class_name)`
+
+        Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):
     ...

@@ -4,104 +4,56 @@
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
 
-from collections.abc import AsyncIterator
-from collections.abc import Awaitable
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from os import PathLike
-from typing import Any
-from typing import Generic
-from typing import Literal
-from typing import Never
-from typing import Self
-from typing import TypeVar
-from typing import Unpack
-from typing import overload
+from typing import Any, Generic, Literal, Never, Self, Unpack, overload
+from typing_extensions import TypeVar
 from weaviate import responses
 from weaviate.aio.backup import AsyncBackup
 from weaviate.aio.batch import AsyncBatch
 from weaviate.aio.cluster import AsyncCluster
-from weaviate.aio.data import AsyncDataObject
-from weaviate.aio.data import AsyncReference
+from weaviate.aio.data import AsyncDataObject, AsyncReference
 from weaviate.aio.query import AsyncQuery
-from weaviate.aio.schema import AsyncProperty
-from weaviate.aio.schema import AsyncSchema
-from weaviate.aio.typed_queries import AsyncTypedAggregate
-from weaviate.aio.typed_queries import AsyncTypedGet
-from weaviate.async_client import AsyncClient
-from weaviate.async_client import AsyncRestT_co
-from weaviate.backup.backup import Backup
-from weaviate.backup.backup import BackupInfo
-from weaviate.backup.backup_options import ClosedBackupLocation
-from weaviate.backup.backup_options import ClosedBackupOptions
-from weaviate.backup.backup_options import ClosedRestoreOptions
+from weaviate.aio.schema import AsyncProperty, AsyncSchema
+from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
+from weaviate.async_client import AsyncClient, AsyncRestT_co
+from weaviate.backup.backup import Backup, BackupInfo
+from weaviate.backup.backup_options import ClosedBackupLocation, ClosedBackupOptions, ClosedRestoreOptions
 from weaviate.batch.crud_batch import Batch
-from weaviate.batch.results import ImportResult
-from weaviate.batch.results import UpdateResult
-from weaviate.batch.settings import Callback
-from weaviate.batch.settings import WeaviateErrorRetryConf
-from weaviate.classes._typing import dicts
-from weaviate.classes._typing import queries
-from weaviate.classes._typing import selections
-from weaviate.classes._typing import tables
+from weaviate.batch.results import ImportResult, UpdateResult
+from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
+from weaviate.classes._typing import dicts, queries, selections, tables
 from weaviate.classes._typing.checks import Method
-from weaviate.classes._typing.for_pyright import Also
-from weaviate.classes._typing.for_pyright import BuiltDict
-from weaviate.classes._typing.for_pyright import BuiltNames
-from weaviate.classes._typing.for_pyright import COMPUTED
-from weaviate.classes._typing.for_pyright import Computed
-from weaviate.classes._typing.for_pyright import ComputedDict
-from weaviate.classes._typing.for_pyright import NoResult
-from weaviate.classes._typing.for_pyright import Table
+from weaviate.classes._typing.for_pyright import (
+    Also, BuiltDict, BuiltNames, COMPUTED, Checked, Computed, ComputedDict, InCalls, NoResult, Table,
+)
 from weaviate.classes._typing.tenancy import NeedsNoTenant
-from weaviate.classes.expressions import Condition
-from weaviate.classes.expressions import Selectable
-from weaviate.classes.expressions import UseHasWordsOrFieldTokenization
-from weaviate.classes.queries import Selection
-from weaviate.classes.queries import TypedAggregate
-from weaviate.classes.queries import TypedGet
-from weaviate.classes.record import A
-from weaviate.classes.record import Model
-from weaviate.classes.record import Typed
+from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
+from weaviate.classes.queries import Selection, TypedAggregate, TypedGet
+from weaviate.classes.record import A, Model, Typed
 from weaviate.classes.relations import ReferenceExpression
-from weaviate.client import Client
-from weaviate.client import RestT_co
+from weaviate.client import Client, RestT_co
 from weaviate.cluster.cluster import Cluster
 from weaviate.config import Retry
 from weaviate.data.crud_data import DataObject
-from weaviate.data.export import AsyncExport
-from weaviate.data.export import Export
+from weaviate.data.export import AsyncExport, Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
-from weaviate.files.sources import AsyncObjects
-from weaviate.files.sources import ClosedFileOptions
-from weaviate.files.sources import IfExists
-from weaviate.files.sources import Objects
-from weaviate.files.sources import UuidSource
-from weaviate.files.sources import VectorSource
-from weaviate.gql.argument_checker import LevelName
-from weaviate.gql.argument_checker import Where
+from weaviate.files.sources import AsyncObjects, ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
+from weaviate.gql.argument_checker import LevelName, Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
-from weaviate.schema.crud_schema import Schema
-from weaviate.schema.crud_schema import Tenant
+from weaviate.schema.crud_schema import Schema, Tenant
 from weaviate.schema.properties.crud_properties import Property
-from weaviate.schema.types import ClassSettings
-from weaviate.schema.types import PropertySettings
-from weaviate.types import AnyDict
-from weaviate.types import Backend
-from weaviate.types import ClassName
-from weaviate.types import JsonObject
-from weaviate.types import Output
-from weaviate.types import PydanticModel
-from weaviate.types import ShardStatus
-from weaviate.types import TimeoutConfig
-from weaviate.types import UUID
-from weaviate.types import VectorInput
+from weaviate.schema.types import ClassSettings, PropertySettings
+from weaviate.types import (
+    AnyDict, Backend, ClassName, JsonObject, Output, PydanticModel, ShardStatus, TimeoutConfig, TypedClass, UUID,
+    VectorInput,
+)
 
 _State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
+_Check = TypeVar("_Check", covariant=True, default=Never)
+_Usable = TypeVar("_Usable", contravariant=True, default=NeedsNoTenant)
 _KnownName = TypeVar("_KnownName", bound=str)
 _Vector = TypeVar("_Vector", bound=str)
 _Checks = TypeVar("_Checks")
@@ -120,357 +72,6 @@ _Result = TypeVar("_Result", covariant=True)
 _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
-
-class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
-        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _1: Computed = COMPUTED,
-        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, objects: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToCreate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToDelete(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToExists(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToExport(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToGet(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToGetById(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
-        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToIterate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToReplace(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToUpdate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, data_object: Model, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
-        *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
-        _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
-        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
-
-class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
-    @overload
-    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
-        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
-        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
-    ) -> Never:
-        """Check the tenant."""
-    @overload
-    def __call__(
-        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
-        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
-    ) -> Never:
-        """For a computed value."""
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     @overload
@@ -670,39 +271,96 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
         _3: Computed = COMPUTED, **location: Unpack[ClosedBackupLocation],
     ) -> None: ...
 
+class AddTenantToBatchAddDataObject(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToBatchAddReference(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_object_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Any, from_property_name: Any, to_object_uuid: Any,
+        to_object_class_name: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_object_uuid: Any, from_object_class_name: Computed, *args: Any, _1: Computed = COMPUTED,
+        _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToBatchImportObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, objects: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, objects: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToBatchDeleteObjects(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Any, where: Any, output: Any, dry_run: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
 class BatchAddDataObject(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         tenant: str | None = None,
-    ) -> _Result:
-        """Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
-
-        `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
-        be serialized raises here, and later changes to `data_object` have no effect.
-
-        If an earlier request or callback failed, this call raises that error and does not add the object. The object is
-        then listed in `failed_objects` until you add it again."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel, class_name: ClassName, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Add an object to the batch and return its uuid."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | Model, class_name: Computed, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class BatchAddReference(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
@@ -710,34 +368,27 @@ class BatchAddReference(Method, Generic[_KnownName, _Reference, _Result]):
         self, from_object_uuid: UUID | Model, from_object_class_name: _KnownName | type[Model],
         from_property_name: _Reference | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: _KnownName | type[Model] | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Add a cross-reference to the batch. It is sent after the objects that were added before it.
-
-        If an earlier request or callback failed, this call raises that error and does not add the reference. The
-        reference is then listed in `failed_references` until you add it again."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: Computed,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None, tenant: str | None = None, *, _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName, from_property_name: Computed,
         to_object_uuid: UUID | Model, to_object_class_name: ClassName | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_object_uuid: UUID | Model, from_object_class_name: ClassName,
         from_property_name: str | ReferenceExpression[Any, Any], to_object_uuid: UUID | Model,
         to_object_class_name: Computed, tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class BatchImportObjects(Method, Generic[_KnownName]):
     @overload
@@ -745,63 +396,26 @@ class BatchImportObjects(Method, Generic[_KnownName]):
         self, objects: Objects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
+    ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
+    ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
+    ) -> ImportResult: ...
     @overload
     def __call__(
         self, objects: Objects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """For a computed value."""
+    ) -> ImportResult: ...
 
 class AsyncBatchImportObjects(Method, Generic[_KnownName]):
     @overload
@@ -809,63 +423,26 @@ class AsyncBatchImportObjects(Method, Generic[_KnownName]):
         self, objects: AsyncObjects, class_name: _KnownName | type[Model], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. The result accounts for every row.
-
-        A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
-        lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
-        error ends the import, for example because the server is down, `error.result` has the result so far.
-
-        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
-        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
-        or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
-        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
-        value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
-        the properties, so that you can repeat an import without duplicates.
-        `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
-        the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
-        `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-        `total`: the number of objects, for the progress bar.
-        `objects_per_minute`: overrides the setting of `configure` for this import.
-        `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
-        embedded.
-        `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
-        `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
-        `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
-        a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
-        "_source.embedding".
-
-        An import that derives uuids from keys and writes to an existing class takes two requests to search for other
-        spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
-        takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
-        costs the same, but only rows that may have another spelling are looked up.
-
-        In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
-        permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
-        more request makes the server decide whether the object exists."""
+    ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: type[A], *, uuid: Selectable[A], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
+    ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: _KnownName, *, uuid: Selectable[Any], vector: VectorSource = None,
         tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """Import any number of objects with the settings of this batch."""
+    ) -> ImportResult: ...
     @overload
     async def __call__(
         self, objects: AsyncObjects, class_name: Computed, *, uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists = "replace", _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult:
-        """For a computed value."""
+    ) -> ImportResult: ...
 
 class BatchUpdateObjects(Method, Generic[_KnownName]):
     @overload
@@ -875,28 +452,7 @@ class BatchUpdateObjects(Method, Generic[_KnownName]):
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references.
-
-        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
-        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
-        ends the update, `error.result` has the result so far.
-
-        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
-        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
-        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
-        replaces the stored references.
-        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
-        `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the object of a row if it does not exist.
-        `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-
-        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
-        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
-        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
-        string, so that the server computes a new vector. A second request then removes the property."""
+    ) -> UpdateResult: ...
     @overload
     def __call__(
         self, class_name: type[A], changes: AnyDict | A | Objects, *,
@@ -904,8 +460,7 @@ class BatchUpdateObjects(Method, Generic[_KnownName]):
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
         progress: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
+    ) -> UpdateResult: ...
     @overload
     def __call__(
         self, class_name: str, changes: AnyDict | Model | Objects, *,
@@ -913,8 +468,7 @@ class BatchUpdateObjects(Method, Generic[_KnownName]):
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
+    ) -> UpdateResult: ...
 
 class AsyncBatchUpdateObjects(Method, Generic[_KnownName]):
     @overload
@@ -924,28 +478,7 @@ class AsyncBatchUpdateObjects(Method, Generic[_KnownName]):
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references.
-
-        Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
-        `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
-        ends the update, `error.result` has the result so far.
-
-        `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
-        each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
-        typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
-        replaces the stored references.
-        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
-        `uuid`, `vector`, `options`: as in `import_objects`.
-        `upsert`: create the object of a row if it does not exist.
-        `dry_run`: change nothing, and return what would happen.
-        `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
-        `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
-
-        The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
-        text. In these cases, the update first reads each object, and sends the vectors that must not change along with
-        the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
-        string, so that the server computes a new vector. A second request then removes the property."""
+    ) -> UpdateResult: ...
     @overload
     async def __call__(
         self, class_name: type[A], changes: AnyDict | A | AsyncObjects, *,
@@ -953,8 +486,7 @@ class AsyncBatchUpdateObjects(Method, Generic[_KnownName]):
         all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
         progress: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
+    ) -> UpdateResult: ...
     @overload
     async def __call__(
         self, class_name: str, changes: AnyDict | Model | AsyncObjects, *,
@@ -962,45 +494,48 @@ class AsyncBatchUpdateObjects(Method, Generic[_KnownName]):
         uuid: UuidSource | Selectable[Any] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult:
-        """Change some properties of any number of objects, and keep their other properties and references."""
+    ) -> UpdateResult: ...
 
 class BatchDeleteObjects(Method, Generic[_Result]):
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted.
-
-        By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
-        `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
-        queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
-
-        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-        With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: type[A], where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
         output: dicts.Output = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
         exact: Literal[True],
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: str, where: Where | AnyDict | Condition[Any], output: dicts.Output = "minimal",
         dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: bool = False,
-    ) -> _Result:
-        """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, class_name: str | type[A], where: Where | AnyDict | Condition[A], output: Computed, dry_run: bool = False,
         tenant: str | None = None, *, all: bool = False, exact: bool = False, _1: Computed = COMPUTED,
         _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
-class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+class RealBatchAddDataObject(InCalls[_Result, _Check, _Usable], Batch):
+    __call__ = Batch[TypedClass].add_data_object
+
+class RealBatchAddReference(InCalls[_Result, _Check, _Usable], Batch):
+    __call__ = Batch[TypedClass].add_reference
+
+class RealBatchImportObjects(InCalls[_Result, _Check, _Usable], Batch):
+    __call__ = Batch[TypedClass].import_objects
+
+class RealBatchUpdateObjects(InCalls[_Result, _Check, _Usable], Batch):
+    __call__ = Batch[TypedClass].update_objects
+
+class RealBatchDeleteObjects(InCalls[_Result, _Check, _Usable], Batch):
+    __call__ = Batch[TypedClass].delete_objects
+
+class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, _Usable]):
     @overload
     def configure(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -1055,31 +590,141 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
         _3: Computed = COMPUTED,
     ) -> Self:
         """For a computed value."""
-    add_data_object: BatchAddDataObject[str] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
-    """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference, None] | Also[AddTenantToBatchAddReference[_Untenanted]]
-    """Add a cross-reference to the batch."""
-    import_objects: BatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
-    """Import any number of objects with the settings of this batch."""
-    update_objects: BatchUpdateObjects[_KnownName] | Also[_Updates]
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: (
-        BatchDeleteObjects[responses.BatchDeleteResponse] | Also[AddTenantToBatchDeleteObjects[_Untenanted]]
-        | Also[_Deletes]
-    )
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    add_data_object: Checked[
+        RealBatchAddDataObject[
+            BatchAddDataObject[str] | Also[_Writes], Also[AddTenantToBatchAddDataObject[_Untenanted]], _Usable,
+        ]
+    ]
+    """`add_data_object(data_object, class_name=None, uuid=None, vector=None, tenant=None)`
 
-class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[str] | Also[_Writes]
-    """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference, None]
-    """Add a cross-reference to the batch."""
-    import_objects: BatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[responses.BatchDeleteResponse] | Also[_Deletes]
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
 
-class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
+    `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
+    be serialized raises here, and later changes to `data_object` have no effect.
+
+    If an earlier request or callback failed, this call raises that error and does not add the object. The object is
+    then listed in `failed_objects` until you add it again."""
+    add_reference: Checked[
+        RealBatchAddReference[
+            BatchAddReference[_KnownName, _Reference, None], Also[AddTenantToBatchAddReference[_Untenanted]], _Usable,
+        ]
+    ]
+    """`add_reference(from_object_uuid, from_object_class_name, from_property_name, to_object_uuid,
+    to_object_class_name=None, tenant=None)`
+
+    Add a cross-reference to the batch. It is sent after the objects that were added before it.
+
+    If an earlier request or callback failed, this call raises that error and does not add the reference. The
+    reference is then listed in `failed_references` until you add it again."""
+    import_objects: Checked[
+        RealBatchImportObjects[
+            BatchImportObjects[_KnownName], Also[AddTenantToBatchImportObjects[_Untenanted]], _Usable,
+        ]
+    ]
+    """`import_objects(objects, class_name, *, uuid=None, vector=None, tenant=None, progress=None, total=None,
+    objects_per_minute=None, if_exists="replace", **options)`
+
+    Import any number of objects with the settings of this batch. The result accounts for every row.
+
+    A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+    lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+    error ends the import, for example because the server is down, `error.result` has the result so far.
+
+    `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
+    dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
+    or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+    `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+    value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+    the properties, so that you can repeat an import without duplicates.
+    `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
+    the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
+    `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
+    `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+    `total`: the number of objects, for the progress bar.
+    `objects_per_minute`: overrides the setting of `configure` for this import.
+    `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+    embedded.
+    `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
+    `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+    `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+    a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+    "_source.embedding".
+
+    An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+    spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+    takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+    costs the same, but only rows that may have another spelling are looked up.
+
+    In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+    permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+    more request makes the server decide whether the object exists."""
+    update_objects: Checked[RealBatchUpdateObjects[BatchUpdateObjects[_KnownName] | Also[_Updates]]]
+    """`update_objects(class_name, changes, *, where=None, exact=False, all_objects=False, uuid=None, vector=None,
+    upsert=False, tenant=None, dry_run=False, parallel=8, progress=None, **options)`
+
+    Change some properties of any number of objects, and keep their other properties and references.
+
+    Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+    `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+    ends the update, `error.result` has the result so far.
+
+    `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+    each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+    typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+    replaces the stored references.
+    `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
+    `uuid`, `vector`, `options`: as in `import_objects`.
+    `upsert`: create the object of a row if it does not exist.
+    `dry_run`: change nothing, and return what would happen.
+    `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+    `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+    The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+    text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+    the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+    string, so that the server computes a new vector. A second request then removes the property."""
+    delete_objects: Checked[
+        RealBatchDeleteObjects[
+            BatchDeleteObjects[responses.BatchDeleteResponse] | Also[_Deletes],
+            Also[AddTenantToBatchDeleteObjects[_Untenanted]], _Usable,
+        ]
+    ]
+    """`delete_objects(class_name, where, output="minimal", dry_run=False, tenant=None, *, all=False, exact=False)`
+
+    Delete the objects that match a filter, and return how many matched and how many were deleted.
+
+    By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
+    `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
+    queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
+
+    The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
+    With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
+    >>> where = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
+    >>> client.batch.delete_objects("Article", where)["results"]["successful"]
+    1"""
+
+class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, TypedClass]): ...
+
+class AsyncRealBatchAddDataObject(InCalls[_Result, _Check, _Usable], AsyncBatch):
+    __call__ = AsyncBatch[TypedClass].add_data_object
+
+class AsyncRealBatchAddReference(InCalls[_Result, _Check, _Usable], AsyncBatch):
+    __call__ = AsyncBatch[TypedClass].add_reference
+
+class AsyncRealBatchImportObjects(InCalls[_Result, _Check, _Usable], AsyncBatch):
+    __call__ = AsyncBatch[TypedClass].import_objects
+
+class AsyncRealBatchUpdateObjects(InCalls[_Result, _Check, _Usable], AsyncBatch):
+    __call__ = AsyncBatch[TypedClass].update_objects
+
+class AsyncRealBatchDeleteObjects(InCalls[_Result, _Check, _Usable], AsyncBatch):
+    __call__ = AsyncBatch[TypedClass].delete_objects
+
+class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, _Usable]):
     @overload
     def configure(
         self, batch_size: int | None = ..., creation_time: float | None = None, timeout_retries: int = ...,
@@ -1134,34 +779,121 @@ class AsyncCheckedBatch(AsyncBatch, Generic[_KnownName, _Untenanted, _Reference,
         _3: Computed = COMPUTED,
     ) -> Self:
         """For a computed value."""
-    add_data_object: (
-        BatchAddDataObject[tables.Awaited[str]] | Also[AddTenantToBatchAddDataObject[_Untenanted]] | Also[_Writes]
-    )
-    """Add an object to the batch and return its uuid."""
-    add_reference: (
-        BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
-        | Also[AddTenantToBatchAddReference[_Untenanted]]
-    )
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects[_KnownName] | Also[AddTenantToBatchImportObjects[_Untenanted]]
-    """Import any number of objects with the settings of this batch."""
-    update_objects: AsyncBatchUpdateObjects[_KnownName] | Also[_Updates]
-    """Change some properties of any number of objects, and keep their other properties and references."""
-    delete_objects: (
-        BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]]
-        | Also[AddTenantToBatchDeleteObjects[_Untenanted]] | Also[_Deletes]
-    )
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    add_data_object: Checked[
+        AsyncRealBatchAddDataObject[
+            BatchAddDataObject[tables.Awaited[str]] | Also[_Writes], Also[AddTenantToBatchAddDataObject[_Untenanted]],
+            _Usable,
+        ]
+    ]
+    """`add_data_object(data_object, class_name=None, uuid=None, vector=None, tenant=None)`
 
-class AsyncReadyBatch(AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates]):
-    add_data_object: BatchAddDataObject[tables.Awaited[str]] | Also[_Writes]
-    """Add an object to the batch and return its uuid."""
-    add_reference: BatchAddReference[_KnownName, _Reference, tables.Awaited[None]]
-    """Add a cross-reference to the batch."""
-    import_objects: AsyncBatchImportObjects[_KnownName]
-    """Import any number of objects with the settings of this batch."""
-    delete_objects: BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | Also[_Deletes]
-    """Delete the objects that match a filter, and return how many matched and how many were deleted."""
+    Add an object to the batch and return its uuid. The uuid is random unless `uuid` or the object provides it.
+
+    `vector` is a vector, or a dict of named vectors. The object is serialized immediately, so an object that can't
+    be serialized raises here, and later changes to `data_object` have no effect.
+
+    If an earlier request or callback failed, this call raises that error and does not add the object. The object is
+    then listed in `failed_objects` until you add it again."""
+    add_reference: Checked[
+        AsyncRealBatchAddReference[
+            BatchAddReference[_KnownName, _Reference, tables.Awaited[None]],
+            Also[AddTenantToBatchAddReference[_Untenanted]], _Usable,
+        ]
+    ]
+    """`add_reference(from_object_uuid, from_object_class_name, from_property_name, to_object_uuid,
+    to_object_class_name=None, tenant=None)`
+
+    Add a cross-reference to the batch. It is sent after the objects that were added before it.
+
+    If an earlier request or callback failed, this call raises that error and does not add the reference. The
+    reference is then listed in `failed_references` until you add it again."""
+    import_objects: Checked[
+        AsyncRealBatchImportObjects[
+            AsyncBatchImportObjects[_KnownName], Also[AddTenantToBatchImportObjects[_Untenanted]], _Usable,
+        ]
+    ]
+    """`import_objects(objects, class_name, *, uuid=None, vector=None, tenant=None, progress=None, total=None,
+    objects_per_minute=None, if_exists="replace", **options)`
+
+    Import any number of objects with the settings of this batch. The result accounts for every row.
+
+    A warning reports objects that were not stored, including objects that can't be serialized. `result.failed`
+    lists them with their reasons. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an
+    error ends the import, for example because the server is down, `error.result` has the result so far.
+
+    `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
+    dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
+    or of a folder of Parquet files. In dataframes and tables, datetimes without a time zone are read as UTC.
+    `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. If the
+    value is not a uuid, a uuid is derived from the value. "content" derives the uuid from the class, the tenant and
+    the properties, so that you can repeat an import without duplicates.
+    `vector`: a list or a matrix with one vector for each row, the key or column with the vector, or a function of
+    the object. For named vectors, pass a dict: `vector={"body": embeddings, "title": "title_embedding"}`. Without
+    `uuid` and `vector`, the import uses the keys `id`, `vector` and `vectors.NAME`, which an export has.
+    `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+    `total`: the number of objects, for the progress bar.
+    `objects_per_minute`: overrides the setting of `configure` for this import.
+    `if_exists`: "skip" leaves out the rows whose uuid already exists in the class. These rows are not sent and not
+    embedded.
+    `options`: `columns`, `rename`, `null`, `schema`, `decimal`, `date_order`, and for files `detect_types`,
+    `encoding`, `separator`, `quoting`, `skip_lines`, `sheet` and `rows_key`. They work like the options of
+    `weaviate-typed import`. `columns=["title"]` stores only the listed columns, and `rename={"salary": None}` drops
+    a column. `uuid`, `vector`, `columns` and `rename` also accept the path of a nested value, such as
+    "_source.embedding".
+
+    An import that derives uuids from keys and writes to an existing class takes two requests to search for other
+    spellings of the keys, such as `101.0` for `101`. If the keys are whole numbers or the class has an alias, it
+    takes one more lookup, plus one or two lookups for every 1,000 rows. With `uuid="content"`, a class with numbers
+    costs the same, but only rows that may have another spelling are looked up.
+
+    In a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the
+    permission `delete_data`, it takes two requests for each new row. If the replicas differ about an object, one
+    more request makes the server decide whether the object exists."""
+    update_objects: Checked[AsyncRealBatchUpdateObjects[AsyncBatchUpdateObjects[_KnownName] | Also[_Updates]]]
+    """`update_objects(class_name, changes, *, where=None, exact=False, all_objects=False, uuid=None, vector=None,
+    upsert=False, tenant=None, dry_run=False, parallel=8, progress=None, **options)`
+
+    Change some properties of any number of objects, and keep their other properties and references.
+
+    Vectors that you provided yourself are also kept. A warning reports objects that were not updated, and
+    `result.failed` lists them. With `raise_on_error`, a `BatchError` is raised instead of the warning. If an error
+    ends the update, `error.result` has the result so far.
+
+    `changes`: with `where` or `all_objects`, one dict of new values for all matching objects. Otherwise, rows that
+    each identify an object and have its new values: anything that `import_objects` accepts, or changed objects of a
+    typed class. None removes a property, an empty cell leaves the property unchanged, and a list of references
+    replaces the stored references.
+    `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
+    `uuid`, `vector`, `options`: as in `import_objects`.
+    `upsert`: create the object of a row if it does not exist.
+    `dry_run`: change nothing, and return what would happen.
+    `parallel`: the number of requests that are sent at the same time. Each object needs its own request.
+    `progress`: show a progress bar. By default, it is shown on terminals if `rich` is installed (extra "progress").
+
+    The server can recompute the wrong vectors if the class has tenants or named vectors, or if the update removes a
+    text. In these cases, the update first reads each object, and sends the vectors that must not change along with
+    the new values. To remove a text that a vector is computed from, the update first sets the text to an empty
+    string, so that the server computes a new vector. A second request then removes the property."""
+    delete_objects: Checked[
+        AsyncRealBatchDeleteObjects[
+            BatchDeleteObjects[tables.Awaited[responses.BatchDeleteResponse]] | Also[_Deletes],
+            Also[AddTenantToBatchDeleteObjects[_Untenanted]], _Usable,
+        ]
+    ]
+    """`delete_objects(class_name, where, output="minimal", dry_run=False, tenant=None, *, all=False, exact=False)`
+
+    Delete the objects that match a filter, and return how many matched and how many were deleted.
+
+    By default, the server deletes at most 10,000 objects per request (its setting QUERY_MAXIMUM_RESULTS).
+    `all=True` repeats the request until no object matches, and returns the totals. `where` is a filter as in
+    queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
+
+    The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
+    With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
+
+class AsyncReadyBatch(
+    AsyncCheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, TypedClass]
+): ...
 
 class CheckedCluster(Cluster, Generic[_KnownName]):
     @overload
@@ -1195,6 +927,69 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
         _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> responses.ListOf[responses.NodeStatus]: ...
 
+class AddTenantToReferenceAdd(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Any, to_class_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuid: Any, from_class_name: Computed, *args: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToReferenceUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, from_uuid: Model, *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any,
+        from_class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Any, to_class_names: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, from_uuid: Any, from_property_name: Any, to_uuids: Any, from_class_name: Computed, *args: Any,
+        _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
 class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
     def __call__(
@@ -1202,40 +997,35 @@ class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> _Result:
-        """Add a reference."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
@@ -1244,40 +1034,35 @@ class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
         to_uuid: UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_name: _KnownName | type[Model] | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> _Result:
-        """Delete all references from the property to one target object. It is not an error if there are none."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None, *,
         consistency_level: Computed, tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     @overload
@@ -1286,16 +1071,14 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: _KnownName | type[Model] | None = None,
         to_class_names: Sequence[_KnownName | type[Model]] | _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1303,8 +1086,7 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
         to_class_names: Sequence[ClassName] | ClassName | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
@@ -1312,172 +1094,351 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
         to_class_names: BuiltNames[Computed] | Computed,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
-class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, None] | Also[AddTenantToReferenceAdd[_Untenanted]]
-    """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference, None] | Also[AddTenantToReferenceDelete[_Untenanted]]
-    """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference, None] | Also[AddTenantToReferenceUpdate[_Untenanted]]
-    """Replace all references of the property."""
+class RealReferenceAdd(InCalls[_Result, _Check, _Usable], Reference):
+    __call__ = Reference[TypedClass].add
 
-class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, None]
-    """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference, None]
-    """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference, None]
-    """Replace all references of the property."""
+class RealReferenceDelete(InCalls[_Result, _Check, _Usable], Reference):
+    __call__ = Reference[TypedClass].delete
 
-class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceAdd[_Untenanted]]
-    """Add a reference."""
-    delete: (
-        ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceDelete[_Untenanted]]
-    )
-    """Delete all references from the property to one target object."""
-    update: (
-        ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]] | Also[AddTenantToReferenceUpdate[_Untenanted]]
-    )
-    """Replace all references of the property."""
+class RealReferenceUpdate(InCalls[_Result, _Check, _Usable], Reference):
+    __call__ = Reference[TypedClass].update
 
-class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference]):
-    add: ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]]
-    """Add a reference."""
-    delete: ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]]
-    """Delete all references from the property to one target object."""
-    update: ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]]
-    """Replace all references of the property."""
+class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference, _Usable]):
+    add: Checked[
+        RealReferenceAdd[
+            ReferenceAdd[_KnownName, _Reference, None], Also[AddTenantToReferenceAdd[_Untenanted]], _Usable,
+        ]
+    ]
+    """`add(from_uuid, from_property_name, to_uuid, from_class_name=None, to_class_name=None,
+    consistency_level=None, tenant=None)`
+
+    Add a reference.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> client.schema.create_class({"class": "Article", "properties": [{"name": "next", "dataType": ["Article"]}]})
+    >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
+    >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
+    delete: Checked[
+        RealReferenceDelete[
+            ReferenceDelete[_KnownName, _Reference, None], Also[AddTenantToReferenceDelete[_Untenanted]], _Usable,
+        ]
+    ]
+    """`delete(from_uuid, from_property_name, to_uuid, from_class_name=None, to_class_name=None,
+    consistency_level=None, tenant=None)`
+
+    Delete all references from the property to one target object. It is not an error if there are none."""
+    update: Checked[
+        RealReferenceUpdate[
+            ReferenceUpdate[_KnownName, _Reference, None], Also[AddTenantToReferenceUpdate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`update(from_uuid, from_property_name, to_uuids, from_class_name=None, to_class_names=None,
+    consistency_level=None, tenant=None)`
+
+    Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+
+class ReadyReference(CheckedReference[_KnownName, _Untenanted, _Reference, TypedClass]): ...
+
+class AsyncRealReferenceAdd(InCalls[_Result, _Check, _Usable], AsyncReference):
+    __call__ = AsyncReference[TypedClass].add
+
+class AsyncRealReferenceDelete(InCalls[_Result, _Check, _Usable], AsyncReference):
+    __call__ = AsyncReference[TypedClass].delete
+
+class AsyncRealReferenceUpdate(InCalls[_Result, _Check, _Usable], AsyncReference):
+    __call__ = AsyncReference[TypedClass].update
+
+class AsyncCheckedReference(AsyncReference, Generic[_KnownName, _Untenanted, _Reference, _Usable]):
+    add: Checked[
+        AsyncRealReferenceAdd[
+            ReferenceAdd[_KnownName, _Reference, tables.Awaited[None]], Also[AddTenantToReferenceAdd[_Untenanted]],
+            _Usable,
+        ]
+    ]
+    """`add(from_uuid, from_property_name, to_uuid, from_class_name=None, to_class_name=None,
+    consistency_level=None, tenant=None)`
+
+    Add a reference."""
+    delete: Checked[
+        AsyncRealReferenceDelete[
+            ReferenceDelete[_KnownName, _Reference, tables.Awaited[None]],
+            Also[AddTenantToReferenceDelete[_Untenanted]], _Usable,
+        ]
+    ]
+    """`delete(from_uuid, from_property_name, to_uuid, from_class_name=None, to_class_name=None,
+    consistency_level=None, tenant=None)`
+
+    Delete all references from the property to one target object. It is not an error if there are none."""
+    update: Checked[
+        AsyncRealReferenceUpdate[
+            ReferenceUpdate[_KnownName, _Reference, tables.Awaited[None]],
+            Also[AddTenantToReferenceUpdate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`update(from_uuid, from_property_name, to_uuids, from_class_name=None, to_class_names=None,
+    consistency_level=None, tenant=None)`
+
+    Replace all references of the property. A single name in `to_class_names` applies to all targets."""
+
+class AsyncReadyReference(AsyncCheckedReference[_KnownName, _Untenanted, _Reference, TypedClass]): ...
+
+class AddTenantToCreate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: NeedsNoTenant, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToUpdate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToReplace(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, data_object: Model, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Any, uuid: Any, vector: Any, consistency_level: Any, tenant: Any,
+        *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, data_object: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToGetById(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToGet(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any = None, additional_properties: Any = None, with_vector: Any = False,
+        class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, additional_properties: Any, with_vector: Any, class_name: Any, node_name: Any,
+        consistency_level: Any, limit: Any, after: Any, offset: Any, sort: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, *args: Any, class_name: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToIterate(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToExport(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(self, class_name: _Untenanted | type[NeedsNoTenant], *args: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToDelete(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
+
+class AddTenantToExists(Method, Generic[_Untenanted]):
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: _Untenanted | type[NeedsNoTenant] | None = None, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(self, *args: Any, tenant: Any, **rest: Any) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Any, consistency_level: Any, tenant: Any, *args: Any, **rest: Any,
+    ) -> Never: ...
+    @overload
+    def __call__(
+        self, uuid: Any, class_name: Computed, *args: Any, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
+        _3: Computed = COMPUTED, **rest: Any,
+    ) -> Never: ...
 
 class DataObjectCreate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
-
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName,
         uuid: UUID | None = None, vector: VectorInput | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> _Result:
-        """Create an object and return its uuid."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class DataObjectUpdate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Change some properties of an object. Other properties are kept, and so is the vector if none is given.
-
-        None removes a property. References in a dict are appended to the stored references. For an object of a typed
-        class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Change some properties of an object."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Replace an object. Properties and vectors that are not given are removed.
-
-        If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
-        yourself are kept. Vectorizers compute their vectors again.
-
-        To keep your vectors, the call first reads the stored vectors and the class definition."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Replace an object."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
         tenant: str | None = None, *, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class DataObjectGetById(Method, Generic[_KnownName]):
     @overload
@@ -1485,37 +1446,25 @@ class DataObjectGetById(Method, Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
-
-        If `class_name` is a typed class, the result is an instance of that class.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-        {'title': 'Tides'}"""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed value."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class AsyncDataObjectGetById(Method, Generic[_KnownName]):
     @overload
@@ -1523,31 +1472,25 @@ class AsyncDataObjectGetById(Method, Generic[_KnownName]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid, or None if it does not exist.
-
-        If `class_name` is a typed class, the result is an instance of that class."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid, or None if it does not exist."""
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed value."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class DataObjectGet(Method, Generic[_KnownName]):
     @overload
@@ -1556,54 +1499,42 @@ class DataObjectGet(Method, Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
-
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
-
-        If your key may read only one tenant, a page takes one request for each object."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
+    ) -> list[A]: ...
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed value."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> list[A]:
-        """For a computed value."""
+    ) -> list[A]: ...
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class AsyncDataObjectGet(Method, Generic[_KnownName]):
     @overload
@@ -1612,54 +1543,42 @@ class AsyncDataObjectGet(Method, Generic[_KnownName]):
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> A | None:
-        """Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
-
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
-
-        If your key may read only one tenant, a page takes one request for each object."""
+    ) -> A | None: ...
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> list[A]:
-        """Return the object with this uuid."""
+    ) -> list[A]: ...
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, consistency_level: dicts.Level | None = None,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None,
-    ) -> NoResult:
-        """Return the object with this uuid."""
+    ) -> NoResult: ...
     @overload
     async def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> A | None:
-        """For a computed value."""
+    ) -> A | None: ...
     @overload
     async def __call__(
         self, uuid: None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: type[A], node_name: str | None = None, consistency_level: Computed, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> list[A]:
-        """For a computed value."""
+    ) -> list[A]: ...
     @overload
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None, *, consistency_level: Computed,
         limit: int | None = None, after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class DataObjectIterate(Method, Generic[_KnownName]):
     @overload
@@ -1670,25 +1589,7 @@ class DataObjectIterate(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Iterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
-
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
-
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
-
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> for title in ("Tides", "Currents"):
-        ...     uuid = client.data_object.create({"title": title}, "Article")
-        >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
-        ['Currents', 'Tides']"""
+    ) -> Iterator[selections.Result]: ...
     @overload
     def __call__(
         self,
@@ -1697,16 +1598,14 @@ class DataObjectIterate(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Iterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> Iterator[selections.Result]: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> Iterator[A]: ...
     @overload
     def __call__(
         self, class_name: type[A], *,
@@ -1714,32 +1613,28 @@ class DataObjectIterate(Method, Generic[_KnownName]):
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> Iterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> Iterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> Iterator[A]:
-        """For a computed value."""
+    ) -> Iterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class AsyncDataObjectIterate(Method, Generic[_KnownName]):
     @overload
@@ -1750,18 +1645,7 @@ class AsyncDataObjectIterate(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
-
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
-
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
-
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
+    ) -> AsyncIterator[selections.Result]: ...
     @overload
     def __call__(
         self,
@@ -1770,16 +1654,14 @@ class AsyncDataObjectIterate(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[selections.Result]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> AsyncIterator[selections.Result]: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> AsyncIterator[A]: ...
     @overload
     def __call__(
         self, class_name: type[A], *,
@@ -1787,32 +1669,28 @@ class AsyncDataObjectIterate(Method, Generic[_KnownName]):
         properties: Sequence[str | Selectable[A]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> AsyncIterator[A]:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> AsyncIterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: dicts.Level | None = None,
-    ) -> NoResult:
-        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> AsyncIterator[A]:
-        """For a computed value."""
+    ) -> AsyncIterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class DataObjectExport(Method, Generic[_KnownName]):
     @overload
@@ -1823,36 +1701,7 @@ class DataObjectExport(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Export[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
-
-        Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
-        Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
-        once. With a filter, this is not guaranteed for objects that change during the export.
-
-        `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
-        their words.
-        `properties`: read only these properties, given by name or as properties of a typed class.
-        `vectors`: True for all vectors, or a list of vector names.
-        `parallel`: the number of requests that are sent at the same time.
-        `batch_size`: the maximum number of objects in a batch.
-        `resume`: the `position` of an earlier export, to continue after its last batch.
-        `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
-        is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
-        stale after a restart.
-
-        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
-        majority of the replicas is available, each page takes one more request, which checks whether a node has come
-        back. A key with few permissions needs more requests, as in `iterate`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides", "wordCount": 300}, "Article")
-        >>> for batch in client.data_object.export("Article"):
-        ...     for article in batch.to_dicts():
-        ...         print(article["properties"])
-        {'title': 'Tides', 'wordCount': 300}"""
+    ) -> Export[selections.Result]: ...
     @overload
     def __call__(
         self,
@@ -1861,16 +1710,14 @@ class DataObjectExport(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Export[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> Export[selections.Result]: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> Export[A]: ...
     @overload
     def __call__(
         self, class_name: type[A], *,
@@ -1878,16 +1725,14 @@ class DataObjectExport(Method, Generic[_KnownName]):
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> Export[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> Export[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> NoResult:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1895,8 +1740,7 @@ class DataObjectExport(Method, Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> Export[A]:
-        """For a computed value."""
+    ) -> Export[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1904,8 +1748,7 @@ class DataObjectExport(Method, Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class AsyncDataObjectExport(Method, Generic[_KnownName]):
     @overload
@@ -1916,28 +1759,7 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> AsyncExport[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
-
-        Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
-        Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
-        once. With a filter, this is not guaranteed for objects that change during the export.
-
-        `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
-        their words.
-        `properties`: read only these properties, given by name or as properties of a typed class.
-        `vectors`: True for all vectors, or a list of vector names.
-        `parallel`: the number of requests that are sent at the same time.
-        `batch_size`: the maximum number of objects in a batch.
-        `resume`: the `position` of an earlier export, to continue after its last batch.
-        `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
-        is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
-        stale after a restart.
-
-        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
-        majority of the replicas is available, each page takes one more request, which checks whether a node has come
-        back. A key with few permissions needs more requests, as in `iterate`."""
+    ) -> AsyncExport[selections.Result]: ...
     @overload
     def __call__(
         self,
@@ -1946,16 +1768,14 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         properties: selections.ItemList[selections.Owner, selections.Tag], vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> AsyncExport[selections.Result]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> AsyncExport[selections.Result]: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[A] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> AsyncExport[A]: ...
     @overload
     def __call__(
         self, class_name: type[A], *,
@@ -1963,16 +1783,14 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         properties: Sequence[str | Selectable[A]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> AsyncExport[A]:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> AsyncExport[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: dicts.Level | None = None,
-    ) -> NoResult:
-        """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[A], *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1980,8 +1798,7 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> AsyncExport[A]:
-        """For a computed value."""
+    ) -> AsyncExport[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
@@ -1989,76 +1806,224 @@ class AsyncDataObjectExport(Method, Generic[_KnownName]):
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: Computed, _1: Computed = COMPUTED, _2: Computed = COMPUTED,
         _3: Computed = COMPUTED,
-    ) -> NoResult:
-        """For a computed value."""
+    ) -> NoResult: ...
 
 class DataObjectDelete(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
-
-        Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
-        object raises `UnexpectedStatusCodeException`."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: Computed,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
 
 class DataObjectExists(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: _KnownName | type[Model] | None = None,
         consistency_level: dicts.Level | None = None, tenant: str | None = None,
-    ) -> _Result:
-        """Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: Computed,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None, *,
         _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: ClassName | None = None, *, consistency_level: Computed,
         tenant: str | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Result:
-        """For a computed value."""
+    ) -> _Result: ...
+
+class RealDataObjectCreate(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].create
+
+class RealDataObjectUpdate(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].update
+
+class RealDataObjectReplace(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].replace
+
+class RealDataObjectGetById(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].get_by_id
+
+class RealDataObjectGet(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].get
+
+class RealDataObjectIterate(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].iterate
+
+class RealDataObjectExport(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].export
+
+class RealDataObjectDelete(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].delete
+
+class RealDataObjectExists(InCalls[_Result, _Check, _Usable], DataObject):
+    __call__ = DataObject[TypedClass].exists
 
 class CheckedDataObject(
-    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
+    DataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, _Usable],
 ):
-    reference: CheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
-    """Change some properties of an object."""
-    replace: DataObjectReplace[None] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
-    """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, None] | Also[AddTenantToDelete[_Untenanted]]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, bool] | Also[AddTenantToExists[_Untenanted]]
-    """Return True if the object exists on the server."""
+    reference: CheckedReference[_KnownName, _Untenanted, _Reference, _Usable]
+    create: Checked[
+        RealDataObjectCreate[DataObjectCreate[str] | Also[_Writes], Also[AddTenantToCreate[_Untenanted]], _Usable]
+    ]
+    """`create(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Create an object and return its uuid. Without `uuid`, the server chooses a random one.
+
+    Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
+    '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
+    update: Checked[
+        RealDataObjectUpdate[DataObjectUpdate[None] | Also[_Writes], Also[AddTenantToUpdate[_Untenanted]], _Usable]
+    ]
+    """`update(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Change some properties of an object. Other properties are kept, and so is the vector if none is given.
+
+    None removes a property. References in a dict are appended to the stored references. For an object of a typed
+    class, only the properties that changed since it was read are sent, and changed references replace the stored
+    references. Raises `UnexpectedStatusCodeException` if the object does not exist.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
+    >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
+    >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
+    {'title': 'Currents', 'words': 3}"""
+    replace: Checked[
+        RealDataObjectReplace[DataObjectReplace[None] | Also[_Writes], Also[AddTenantToReplace[_Untenanted]], _Usable]
+    ]
+    """`replace(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Replace an object. Properties and vectors that are not given are removed.
+
+    If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
+    yourself are kept. Vectorizers compute their vectors again.
+
+    To keep your vectors, the call first reads the stored vectors and the class definition."""
+    get_by_id: Checked[
+        RealDataObjectGetById[
+            DataObjectGetById[_KnownName] | Table[_Objects], Also[AddTenantToGetById[_Untenanted]], _Usable,
+        ]
+    ]
+    """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, tenant=None)`
+
+    Return the object with this uuid, or None if it does not exist.
+
+    If `class_name` is a typed class, the result is an instance of that class.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
+    >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
+    {'title': 'Tides'}"""
+    get: Checked[
+        RealDataObjectGet[DataObjectGet[_KnownName] | Table[_Pages], Also[AddTenantToGet[_Untenanted]], _Usable]
+    ]
+    """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+    Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+
+    Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+    instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+    [True]}`. To read a whole class, use `iterate`.
+
+    If your key may read only one tenant, a page takes one request for each object."""
+    iterate: Checked[
+        RealDataObjectIterate[
+            DataObjectIterate[_KnownName] | Table[_Iterations], Also[AddTenantToIterate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+    batch_size="auto", after=None, consistency_level=None)`
+
+    Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+
+    `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+    `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+    Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+    MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+    If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+    request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+    each object.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> for title in ("Tides", "Currents"):
+    ...     uuid = client.data_object.create({"title": title}, "Article")
+    >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
+    ['Currents', 'Tides']"""
+    export: Checked[
+        RealDataObjectExport[
+            DataObjectExport[_KnownName] | Table[_Exports], Also[AddTenantToExport[_Untenanted]], _Usable,
+        ]
+    ]
+    """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+    batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+    Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+
+    Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
+    Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
+    once. With a filter, this is not guaranteed for objects that change during the export.
+
+    `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
+    their words.
+    `properties`: read only these properties, given by name or as properties of a typed class.
+    `vectors`: True for all vectors, or a list of vector names.
+    `parallel`: the number of requests that are sent at the same time.
+    `batch_size`: the maximum number of objects in a batch.
+    `resume`: the `position` of an earlier export, to continue after its last batch.
+    `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
+    `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
+    is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
+    stale after a restart.
+
+    The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+    majority of the replicas is available, each page takes one more request, which checks whether a node has come
+    back. A key with few permissions needs more requests, as in `iterate`.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> uuid = client.data_object.create({"title": "Tides", "wordCount": 300}, "Article")
+    >>> for batch in client.data_object.export("Article"):
+    ...     for article in batch.to_dicts():
+    ...         print(article["properties"])
+    {'title': 'Tides', 'wordCount': 300}"""
+    delete: Checked[
+        RealDataObjectDelete[DataObjectDelete[_KnownName, None], Also[AddTenantToDelete[_Untenanted]], _Usable]
+    ]
+    """`delete(uuid, class_name=None, consistency_level=None, tenant=None)`
+
+    Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
+
+    Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
+    object raises `UnexpectedStatusCodeException`."""
+    exists: Checked[
+        RealDataObjectExists[DataObjectExists[_KnownName, bool], Also[AddTenantToExists[_Untenanted]], _Usable]
+    ]
+    """`exists(uuid, class_name=None, consistency_level=None, tenant=None)`
+
+    Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
@@ -2072,50 +2037,169 @@ class CheckedDataObject(
     ) -> responses.Validation: ...
 
 class ReadyDataObject(
-    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
-):
-    reference: ReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[str] | Also[_Writes]
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[None] | Also[_Writes]
-    """Change some properties of an object."""
-    replace: DataObjectReplace[None] | Also[_Writes]
-    """Replace an object."""
-    get_by_id: DataObjectGetById[_KnownName] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: DataObjectGet[_KnownName] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: DataObjectIterate[_KnownName] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: DataObjectExport[_KnownName] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, None]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, bool]
-    """Return True if the object exists on the server."""
+    CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, TypedClass]
+): ...
+
+class AsyncRealDataObjectCreate(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].create
+
+class AsyncRealDataObjectUpdate(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].update
+
+class AsyncRealDataObjectReplace(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].replace
+
+class AsyncRealDataObjectGetById(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].get_by_id
+
+class AsyncRealDataObjectGet(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].get
+
+class AsyncRealDataObjectIterate(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].iterate
+
+class AsyncRealDataObjectExport(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].export
+
+class AsyncRealDataObjectDelete(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].delete
+
+class AsyncRealDataObjectExists(InCalls[_Result, _Check, _Usable], AsyncDataObject):
+    __call__ = AsyncDataObject[TypedClass].exists
 
 class AsyncCheckedDataObject(
-    AsyncDataObject, Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports],
+    AsyncDataObject,
+    Generic[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, _Usable],
 ):
-    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | Also[AddTenantToCreate[_Untenanted]] | Also[_Writes]
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | Also[AddTenantToUpdate[_Untenanted]] | Also[_Writes]
-    """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | Also[AddTenantToReplace[_Untenanted]] | Also[_Writes]
-    """Replace an object."""
-    get_by_id: AsyncDataObjectGetById[_KnownName] | Also[AddTenantToGetById[_Untenanted]] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | Also[AddTenantToGet[_Untenanted]] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate[_KnownName] | Also[AddTenantToIterate[_Untenanted]] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport[_KnownName] | Also[AddTenantToExport[_Untenanted]] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, tables.Awaited[None]] | Also[AddTenantToDelete[_Untenanted]]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, tables.Awaited[bool]] | Also[AddTenantToExists[_Untenanted]]
-    """Return True if the object exists on the server."""
+    reference: AsyncCheckedReference[_KnownName, _Untenanted, _Reference, _Usable]
+    create: Checked[
+        AsyncRealDataObjectCreate[
+            DataObjectCreate[tables.Awaited[str]] | Also[_Writes], Also[AddTenantToCreate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`create(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Create an object and return its uuid. Without `uuid`, the server chooses a random one.
+
+    Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
+    update: Checked[
+        AsyncRealDataObjectUpdate[
+            DataObjectUpdate[tables.Awaited[None]] | Also[_Writes], Also[AddTenantToUpdate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`update(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Change some properties of an object. Other properties are kept, and so is the vector if none is given.
+
+    None removes a property. References in a dict are appended to the stored references. For an object of a typed
+    class, only the properties that changed since it was read are sent, and changed references replace the stored
+    references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
+    replace: Checked[
+        AsyncRealDataObjectReplace[
+            DataObjectReplace[tables.Awaited[None]] | Also[_Writes], Also[AddTenantToReplace[_Untenanted]], _Usable,
+        ]
+    ]
+    """`replace(data_object, class_name=None, uuid=None, vector=None, consistency_level=None, tenant=None)`
+
+    Replace an object. Properties and vectors that are not given are removed.
+
+    If `data_object` is an object of a typed class that was read from the server, the vectors that you provided
+    yourself are kept. Vectorizers compute their vectors again.
+
+    To keep your vectors, the call first reads the stored vectors and the class definition."""
+    get_by_id: Checked[
+        AsyncRealDataObjectGetById[
+            AsyncDataObjectGetById[_KnownName] | Table[_Objects], Also[AddTenantToGetById[_Untenanted]], _Usable,
+        ]
+    ]
+    """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, tenant=None)`
+
+    Return the object with this uuid, or None if it does not exist.
+
+    If `class_name` is a typed class, the result is an instance of that class."""
+    get: Checked[
+        AsyncRealDataObjectGet[
+            AsyncDataObjectGet[_KnownName] | Table[_Pages], Also[AddTenantToGet[_Untenanted]], _Usable,
+        ]
+    ]
+    """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+    Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+
+    Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+    instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+    [True]}`. To read a whole class, use `iterate`.
+
+    If your key may read only one tenant, a page takes one request for each object."""
+    iterate: Checked[
+        AsyncRealDataObjectIterate[
+            AsyncDataObjectIterate[_KnownName] | Table[_Iterations], Also[AddTenantToIterate[_Untenanted]], _Usable,
+        ]
+    ]
+    """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+    batch_size="auto", after=None, consistency_level=None)`
+
+    Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+
+    `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+    `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+
+    Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+    MB. With `where`, "auto" reads up to 1,000 objects in each request.
+
+    If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+    request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+    each object."""
+    export: Checked[
+        AsyncRealDataObjectExport[
+            AsyncDataObjectExport[_KnownName] | Table[_Exports], Also[AddTenantToExport[_Untenanted]], _Usable,
+        ]
+    ]
+    """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+    batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+    Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+
+    Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
+    Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
+    once. With a filter, this is not guaranteed for objects that change during the export.
+
+    `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
+    their words.
+    `properties`: read only these properties, given by name or as properties of a typed class.
+    `vectors`: True for all vectors, or a list of vector names.
+    `parallel`: the number of requests that are sent at the same time.
+    `batch_size`: the maximum number of objects in a batch.
+    `resume`: the `position` of an earlier export, to continue after its last batch.
+    `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
+    `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
+    is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
+    stale after a restart.
+
+    The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+    majority of the replicas is available, each page takes one more request, which checks whether a node has come
+    back. A key with few permissions needs more requests, as in `iterate`."""
+    delete: Checked[
+        AsyncRealDataObjectDelete[
+            DataObjectDelete[_KnownName, tables.Awaited[None]], Also[AddTenantToDelete[_Untenanted]], _Usable,
+        ]
+    ]
+    """`delete(uuid, class_name=None, consistency_level=None, tenant=None)`
+
+    Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class.
+
+    Deleting an object that does not exist is not an error if the class is given. Without a class name, a missing
+    object raises `UnexpectedStatusCodeException`."""
+    exists: Checked[
+        AsyncRealDataObjectExists[
+            DataObjectExists[_KnownName, tables.Awaited[bool]], Also[AddTenantToExists[_Untenanted]], _Usable,
+        ]
+    ]
+    """`exists(uuid, class_name=None, consistency_level=None, tenant=None)`
+
+    Return True if the object exists on the server. `uuid` is a uuid, or an object of a typed class."""
     @overload
     async def validate(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: _KnownName | type[Model],
@@ -2129,27 +2213,10 @@ class AsyncCheckedDataObject(
     ) -> responses.Validation: ...
 
 class AsyncReadyDataObject(
-    AsyncCheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports]
-):
-    reference: AsyncReadyReference[_KnownName, _Untenanted, _Reference]
-    create: DataObjectCreate[tables.Awaited[str]] | Also[_Writes]
-    """Create an object and return its uuid."""
-    update: DataObjectUpdate[tables.Awaited[None]] | Also[_Writes]
-    """Change some properties of an object."""
-    replace: DataObjectReplace[tables.Awaited[None]] | Also[_Writes]
-    """Replace an object."""
-    get_by_id: AsyncDataObjectGetById[_KnownName] | Table[_Objects]
-    """Return the object with this uuid, or None if it does not exist."""
-    get: AsyncDataObjectGet[_KnownName] | Table[_Pages]
-    """Return the object with this uuid."""
-    iterate: AsyncDataObjectIterate[_KnownName] | Table[_Iterations]
-    """Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
-    export: AsyncDataObjectExport[_KnownName] | Table[_Exports]
-    """Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
-    delete: DataObjectDelete[_KnownName, tables.Awaited[None]]
-    """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    exists: DataObjectExists[_KnownName, tables.Awaited[bool]]
-    """Return True if the object exists on the server."""
+    AsyncCheckedDataObject[
+        _KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, TypedClass,
+    ]
+): ...
 
 class QueryGet(Method, Generic[_State]):
     @overload
@@ -2159,25 +2226,14 @@ class QueryGet(Method, Generic[_State]):
             selections.SelectsWithoutTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.query.get("Article", ["title"]).with_limit(2).build()
-        '{Get{Article(limit:2){title}}}'
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result]],
         properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self,
@@ -2185,29 +2241,24 @@ class QueryGet(Method, Generic[_State]):
             selections.SelectsWithTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result]],
         properties: None = None,
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
         properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> TypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
         properties: Selection[A] | None = None,
-    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
 
 class AsyncQueryGet(Method, Generic[_State]):
     @overload
@@ -2217,20 +2268,14 @@ class AsyncQueryGet(Method, Generic[_State]):
             selections.SelectsWithoutTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`.
-
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result]],
         properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self,
@@ -2238,77 +2283,95 @@ class AsyncQueryGet(Method, Generic[_State]):
             selections.SelectsWithTenants[A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result]
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[selections.HasDefaultWithTenants[A, _Vector, _Checks, selections.Result]],
         properties: None = None,
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, _State, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
         properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> AsyncTypedGet[A, _Vector, A, Never, queries.Ready, _Checks]: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
         properties: Selection[A] | None = None,
-    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]:
-        """Create a query that returns the objects of a class, with the selected `properties`."""
+    def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
 
 class QueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
-    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
-    ) -> TypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> TypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A]) -> TypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
 
 class AsyncQueryAggregate(Method, Generic[_State]):
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithoutTenants[A, _Vector, _Checks]],
-    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: type[queries.CheckedClassWithTenants[A, _Vector, _Checks]],
-    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
-    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]:
-        """Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
+
+class RealQueryGet(InCalls[_Result, _Check, _Usable], Query):
+    __call__ = Query.get
+
+class RealQueryAggregate(InCalls[_Result, _Check, _Usable], Query):
+    __call__ = Query.aggregate
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: QueryGet[_State] | Table[_Gets | _Selections]
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: QueryAggregate[_State] | Table[_Aggregates]
-    """Create a query for metrics of a class: counts, means, most frequent values."""
+    get: Checked[RealQueryGet[QueryGet[_State] | Table[_Gets | _Selections]]]
+    """`get(class_name, properties=None)`
+
+    Create a query that returns the objects of a class, with the selected `properties`.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> client.query.get("Article", ["title"]).with_limit(2).build()
+    '{Get{Article(limit:2){title}}}'
+
+    A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+    objects. By default, it selects the uuid and all properties except references and blobs."""
+    aggregate: Checked[RealQueryAggregate[QueryAggregate[_State] | Table[_Aggregates]]]
+    """`aggregate(class_name)`
+
+    Create a query for metrics of a class: counts, means, most frequent values."""
+
+class AsyncRealQueryGet(InCalls[_Result, _Check, _Usable], AsyncQuery):
+    __call__ = AsyncQuery.get
+
+class AsyncRealQueryAggregate(InCalls[_Result, _Check, _Usable], AsyncQuery):
+    __call__ = AsyncQuery.aggregate
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    get: AsyncQueryGet[_State] | Table[_Gets | _Selections]
-    """Create a query that returns the objects of a class, with the selected `properties`."""
-    aggregate: AsyncQueryAggregate[_State] | Table[_Aggregates]
-    """Create a query for metrics of a class: counts, means, most frequent values."""
+    get: Checked[AsyncRealQueryGet[AsyncQueryGet[_State] | Table[_Gets | _Selections]]]
+    """`get(class_name, properties=None)`
+
+    Create a query that returns the objects of a class, with the selected `properties`.
+
+    A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+    objects. By default, it selects the uuid and all properties except references and blobs."""
+    aggregate: Checked[AsyncRealQueryAggregate[AsyncQueryAggregate[_State] | Table[_Aggregates]]]
+    """`aggregate(class_name)`
+
+    Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedProperty(Property, Generic[_KnownName]):
     @overload

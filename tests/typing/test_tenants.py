@@ -1,0 +1,166 @@
+"""Every checker finds a forgotten tenant in each read and write of a typed class, with and without a stub."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from collections import defaultdict
+from typing import TYPE_CHECKING, NamedTuple
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+from tests.typing import checkers
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+pytestmark = pytest.mark.tools
+
+RELEASED = checkers.ROOT / "tests" / "releases" / "0.8.0" / "pages"
+MODULES = ("one_file", "with_stub", "released_stub")
+START = """\
+import asyncio
+from typing import Any
+import weaviate
+from weaviate.batch import Batch
+from weaviate.data import DataObject
+from weaviate.gql import Query
+from {} import Article, AsyncTenantClient, AsyncTypedClient, Author, Note, TenantClient, TypedClient
+uuid, note, options, maybe = str(), Note(), dict[str, Any](), dict[str, str]().get("tenant")
+def plain(client: weaviate.Client, batch: Batch, data_object: DataObject, query: Query) -> None: ...
+def for_tenant(client: TenantClient | AsyncTenantClient) -> None: ...
+"""
+UPDATES = [
+    'await client.batch.update_objects(Note, {"text": "a"}, where=Note.text.like("a*")<, tenant="a">)',
+    'await client.batch.update_objects(Note, {"text": "a"}, where=Note.text == "a", exact=True<, tenant="a">)',
+    'await client.batch.update_objects(Note, {"text": "a"}, all_objects=True, dry_run=True<, tenant="a">)',
+]
+CALLS = [
+    'await client.query.get(Note)<.with_tenant("a")>.with_limit(3).do()',
+    'await client.query.get(Note, [Note.text]).with_bm25("a")<.with_tenant("a")>.do()',
+    'await client.query.aggregate(Note)<.with_tenant("a")>.with_meta_count().do()',
+    "await client.data_object.create(note<, tenant=maybe>)",
+    "await client.data_object.create(note, uuid=uuid<, **options>)",
+    'await client.data_object.create({"text": "a"}, Note<, tenant="a">)',
+    'await client.data_object.update({"text": "a"}, Note, uuid<, tenant="a">)',
+    'await client.data_object.replace({"text": "a"}, Note, uuid<, None, None, "a">)',
+    'await client.data_object.get_by_id(uuid, class_name=Note<, tenant="a">)',
+    'await client.data_object.get(uuid, class_name=Note<, tenant="a">)',
+    'await client.data_object.get(class_name=Note, limit=3<, tenant="a">)',
+    'await client.data_object.exists(uuid, Note<, tenant="a">)',
+    'await client.data_object.delete(uuid, Note<, None, "a">)',
+    'client.data_object.iterate(Note<, tenant="a">)',
+    'client.data_object.iterate(Note, properties=[Note.text]<, tenant="a">)',
+    'client.data_object.iterate(Note, where=Note.text == "a", exact=True<, tenant="a">)',
+    'client.data_object.export(Note<, tenant="a">)',
+    'client.data_object.export(Note, properties=[Note.text], where=Note.text == "a", exact=True<, tenant="a">)',
+    'await client.data_object.reference.add(uuid, "hasAuthors", uuid, Note, Author<, tenant="a">)',
+    'await client.data_object.reference.delete(uuid, "hasAuthors", uuid, Note, Author<, None, "a">)',
+    'await client.data_object.reference.update(uuid, "hasAuthors", [uuid], from_class_name=Note<, tenant="a">)',
+    'await client.batch.configure(batch_size=9).add_data_object(note<, tenant="a">)',
+    'await client.batch.add_data_object({"text": "a"}, Note<, tenant="a">)',
+    'await client.batch.add_reference(uuid, Note, "hasAuthors", uuid, Author<, "a">)',
+    'await client.batch.import_objects("notes.csv", Note, uuid=Note.text<, tenant="a">)',
+    'await client.batch.delete_objects(Note, Note.text.like("a*")<, "minimal", False, "a">)',
+    'await client.batch.delete_objects(Note, Note.text == "a", exact=True<, tenant="a">)',
+    *UPDATES,
+]
+"""Calls for asyncio. The part in angle brackets gives the tenant."""
+CLIENTS = [
+    'await client<.with_options(tenant="a")>.with_options(timeout=3).data_object.create(note)',
+    'await client.with_options(tenant="a").with_options(tenant=None).data_object.create(note<, tenant="a">)',
+    'for_tenant(client<.with_options(tenant="a")>)',
+]
+NEED_NO_TENANT = [
+    "client.data_object.update(note); client.data_object.replace(note); client.data_object.delete(note)",
+    'client.data_object.reference.add(note, "hasAuthors", uuid)',
+    'client.batch.add_reference(note, Note, "hasAuthors", uuid)',
+    "client.batch.update_objects(Note, [note])",
+    'await asyncio.to_thread(client.data_object.create, note, tenant="a")',
+    "await asyncio.to_thread(client.data_object.get_by_id, uuid, class_name=Article)",
+    "plain(client, client.batch, client.data_object, client.query)",
+]
+
+
+class Case(NamedTuple):
+    module: str
+    group: str
+    client: str
+    code: str
+
+
+def forgotten(calls: list[str]) -> list[str]:
+    return [re.sub("<.*>", "", call) for call in calls]
+
+
+def cases(module: str) -> list[Case]:
+    for_articles = [call.replace("Note", "Article").replace("text", "title") for call in forgotten(CALLS)]
+    groups = [
+        ("forgotten", "{}TypedClient", forgotten(CALLS + CLIENTS)),
+        ("given", "{}TypedClient", [re.sub("[<>]", "", call) for call in CALLS + CLIENTS]),
+        ("default tenant", "{}TenantClient", forgotten(CALLS)),
+        ("class without tenants", "{}TypedClient", [call.replace("(note", "(Article()") for call in for_articles]),
+    ]
+    if module == "one_file":
+        groups.append(("plain client", "weaviate.{}Client", forgotten(CALLS)))
+    return [
+        Case(module, group, client.format(prefix), code if prefix else code.removeprefix("await "))
+        for group, client, calls in groups
+        for prefix in ("", "Async")
+        for code in calls
+    ] + [Case(module, "not needed", "TypedClient", code) for code in NEED_NO_TENANT]
+
+
+def write_modules(folder: Path) -> None:
+    schema = f"--schema={RELEASED / 'library.schema.json'}"
+    codegen(["classes", "--strict", schema, f"--out={folder / 'one_file.py'}"])
+    codegen(["classes", "--strict", "--client", schema, f"--out={folder / 'with_stub.py'}"])
+    for suffix in ".py", ".pyi":
+        shutil.copy(RELEASED / "strict" / f"library{suffix}", folder / f"released_stub{suffix}")
+
+
+@pytest.fixture(scope="module", params=["mypy", "basedpyright", "ty", "pyrefly"])
+def checker(request: pytest.FixtureRequest) -> str:
+    pytest.importorskip(request.param)
+    return str(request.param)
+
+
+@pytest.fixture(scope="module")
+def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case, str]:
+    """The text of the errors for each case that has some."""
+    folder, places = tmp_path_factory.mktemp("tenants"), dict[tuple[str, int], Case]()
+    write_modules(folder)
+    for module in MODULES:
+        lines = START.format(module).splitlines()
+        for case in cases(module):
+            lines.append(f"async def case_{len(lines)}(client: {case.client}) -> None: {case.code}")
+            places[f"use_{module}.py", len(lines)] = case
+        folder.joinpath(f"use_{module}.py").write_text("\n".join(lines) + "\n")
+    files = ["one_file.py", *(f"use_{module}.py" for module in MODULES)]
+    messages: list[checkers.Message] = getattr(checkers, checker)(folder, *files)
+    texts: dict[Case, str] = defaultdict(str)
+    for item in messages:
+        if item.is_error:
+            texts[places.get((item.file, item.line), Case(item.file, "", "", ""))] += item.text
+    return dict(texts)
+
+
+@pytest.mark.parametrize("module", MODULES)
+def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) -> None:
+    missed = [case.code for case in cases(module) if case.group == "forgotten" and case not in errors]
+
+    only_without_a_stub = [call.removeprefix("await ") for call in forgotten(UPDATES)] + forgotten(UPDATES)
+    assert missed == ([] if module == "one_file" else only_without_a_stub)
+
+
+def test_nothing_else_is_reported(errors: dict[Case, str]) -> None:
+    assert {case: text for case, text in errors.items() if case.group != "forgotten"} == {}
+
+
+def test_the_messages_name_the_tenant(errors: dict[Case, str], checker: str) -> None:
+    unclear = {case: text for case, text in errors.items() if not re.search("Tenant|Untenanted|add tenant", text)}
+
+    if checker == "ty":  # it names no argument if several overloads take as many as the call has
+        unclear = {case: text for case, text in unclear.items() if "no-matching-overload" not in text}
+    assert {case: text for case, text in unclear.items() if case.module == "one_file"} == {}
