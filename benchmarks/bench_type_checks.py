@@ -1,6 +1,7 @@
 """The CPU time of a type checker after a one-line edit, next to our release 0.6.0 and weaviate-client 4.
 
-The program makes 30 calls, with typed classes or with strings. Its module is generated with `--strict` and `--client`.
+The program makes 30 calls, with typed classes or with strings. Its module is generated with `--strict`: alone for
+"one-file", which checks no strings, and with `--client` for "stub" and the earlier release.
 mypy has a warm cache, and the other checkers keep none. The benchmark fails if a checker reports an error.
 
     python -m benchmarks.bench_type_checks --sizes 1 60 --checkers mypy ty --folder build/type-checks
@@ -25,6 +26,8 @@ from benchmarks.harness import ROOT, clean_environ, cpu_of_children, environment
 
 RELEASE, RELEASE_COMMIT = "0.6.0", "9b1c168"
 CHECKERS = ("mypy", "basedpyright", "ty", "pyrefly")
+CONTENDERS = ("one-file", "stub", RELEASE, "v4")
+RATIOS = (("one-file", "stub"), ("one-file", "v4"), ("stub", RELEASE))
 
 
 @dataclass
@@ -87,7 +90,7 @@ class Check:
 def contender(name: str, options: argparse.Namespace) -> Contender:
     if name == "v4":
         return Contender(name, options.v4_python or environment("v4"))
-    root: Path = options.checkout.resolve() if name == "ours" else released(options.folder / "release")
+    root: Path = options.checkout.resolve() if name != RELEASE else released(options.folder / "release")
     return Contender(name, options.python.absolute(), [root, root / "generated", root / "codegen"])
 
 
@@ -112,7 +115,9 @@ def project(client: Contender, classes: int, work: Path) -> Path:
     if client.name == RELEASE and folder.joinpath("library.pyi").exists() and file.read_text() == schema:
         return folder
     file.write_text(schema)
-    options = ["--schema=schema.json", "--out=library.py", "--strict", "--client"]
+    options = ["--schema=schema.json", "--out=library.py", "--strict"]
+    if client.name != "one-file":
+        options.append("--client")
     done = client.run(folder, "weaviate_codegen.cli", "classes", *options)
     if done.returncode:
         sys.exit(f"the generator failed in {folder}:\n{done.stdout}{done.stderr}")
@@ -132,14 +137,18 @@ def measure(checks: list[Check], rounds: int) -> None:
 def report(checker: str, checks: list[Check]) -> None:
     seconds = {(check.contender.name, check.style, check.classes): median(check.seconds) for check in checks}
     official = next((value for (name, _, _), value in seconds.items() if name == "v4"), None)
+    programs = sorted({(check.style, check.classes) for check in checks if check.style != "v4"})
     rows: list[list[str]] = []
-    for style, classes in sorted({(check.style, check.classes) for check in checks if check.style != "v4"}):
-        ours, earlier = seconds.get(("ours", style, classes)), seconds.get((RELEASE, style, classes))
-        ratios = [ours / other if ours and other else None for other in (earlier, official)]
-        rows.append([style, str(classes), *map(_cell, (ours, earlier, official, *ratios))])
-    header = ["program", "classes", "ours", RELEASE, "v4", f"ours / {RELEASE}", "ours / v4"]
-    only_official = [["v4", "-", "-", "-", _cell(official), "-", "-"]]
-    print_table(header, rows or only_official, f"{checker}: CPU seconds after a one-line edit")
+    for style, classes in programs or [("v4", 20)]:
+        times = {name: seconds.get((name, style, classes)) for name in CONTENDERS} | {"v4": official}
+        ratios = [_ratio(times[first], times[second]) for first, second in RATIOS]
+        rows.append([style, str(classes), *map(_cell, (*times.values(), *ratios))])
+    header = ["program", "classes", *CONTENDERS, *map(" / ".join, RATIOS)]
+    print_table(header, rows, f"{checker}: CPU seconds after a one-line edit")
+
+
+def _ratio(first: float | None, second: float | None) -> float | None:
+    return first / second if first and second else None
 
 
 def _cell(value: float | None) -> str:
@@ -148,14 +157,14 @@ def _cell(value: float | None) -> str:
 
 def parse_options(temporary: Path) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    contenders, styles = ("ours", RELEASE, "v4"), ("typed", "strings")
+    styles = ("typed", "strings")
     parser.add_argument("--sizes", nargs="+", type=int, default=[1, 20, 60, 200], help="numbers of classes")
     parser.add_argument("--checkers", nargs="+", choices=CHECKERS, default=CHECKERS[:2])
-    parser.add_argument("--contenders", nargs="+", choices=contenders, default=contenders)
+    parser.add_argument("--contenders", nargs="+", choices=CONTENDERS, default=CONTENDERS)
     parser.add_argument("--styles", nargs="+", choices=styles, default=styles)
     parser.add_argument("--rounds", type=int, default=3, help="the tables show the median")
     parser.add_argument("--folder", type=Path, default=temporary, help="keeps programs and caches for the next run")
-    parser.add_argument("--checkout", type=Path, default=ROOT, help='the checkout that is measured as "ours"')
+    parser.add_argument("--checkout", type=Path, default=ROOT, help="the checkout that is measured")
     parser.add_argument(
         "--python",
         type=Path,
@@ -174,6 +183,7 @@ def main(options: argparse.Namespace) -> None:
         client = contender(name, options)
         # The types of version 4 know no schema, so one size stands for all.
         sizes, styles = ([20], ["v4"]) if name == "v4" else (options.sizes, options.styles)
+        styles = [style for style in styles if (name, style) != ("one-file", "strings")]
         for classes in sizes:
             folder = project(client, classes, options.folder)
             programs += [(client, style, classes, folder) for style in styles]

@@ -220,7 +220,11 @@ def test_a_write_without_a_tenant_has_a_short_message_that_names_the_tenant(run:
             texts[item.line] += item.text
 
     assert len(texts) >= 6
-    assert [text for text in texts.values() if "Tenant" not in text or len(text) > SCREEN / 2] == []
+    if run.checker in THOROUGH:
+        assert [text for text in texts.values() if "Tenant" not in text or len(text) > SCREEN / 2] == []
+    else:  # pyrefly lists the real overloads, and ty may say only that none fits
+        unclear = [text for text in texts.values() if not re.search("[Tt]enant|No overload of", text)]
+        assert unclear + [text for text in texts.values() if len(text) > SCREEN] == []
 
 
 @pytest.mark.tools

@@ -37,9 +37,14 @@ COMPUTED = {
     "level": "query.with_consistency_level(name); client.data_object.create(article, consistency_level=name)",
     "fusion type": 'query.with_hybrid("sea", fusion_type=name or None)',
     "provider": 'print(query.with_generate("Sum up", provider=name).do()[0].additional.generate)',
+    "additional fields": "query.with_additional(name).with_additional([name, Article.additional.id]).with_additional({name: [name]})",
     "backend": 'client.backup.create("nightly", name)',
 }
-NEED_A_STUB: set[str] = set()
+NEED_A_STUB = {
+    *("backend of a backup", "consistency level of a write", "vector name in a write"),
+    *("changed setting", "data type", "distance metric", "setting of a vectorizer", "setting of an index"),
+    *service.IN_STRINGS_AND_DICTS - {"additional field of another class", "property as an additional field"},
+}
 """The mistakes in a string or a dict that only `--client` finds."""
 
 

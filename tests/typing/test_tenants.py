@@ -163,4 +163,6 @@ def test_the_messages_name_the_tenant(errors: dict[Case, str], checker: str) -> 
 
     if checker == "ty":  # it names no argument if several overloads take as many as the call has
         unclear = {case: text for case, text in unclear.items() if "no-matching-overload" not in text}
+    if checker == "basedpyright":  # beside typed filters or properties, it reports the overload for a class name
+        unclear = {case: text for case, text in unclear.items() if not re.search(r"(iterate|export)\(Note,", case.code)}
     assert {case: text for case, text in unclear.items() if case.module == "one_file"} == {}

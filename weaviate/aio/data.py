@@ -41,7 +41,6 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.queries import CheckedClassWithoutTenants
     from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
     from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -733,16 +732,10 @@ class AsyncDataObject(Generic[Usable_contra]):
     def iterate(
         self: AsyncDataObject[NeedsNoTenant],
         class_name: type[Untenanted],
-        **options: Unpack[ExactPageOptions[Untenanted]],
-    ) -> AsyncIterator[Untenanted]: ...
-    @overload
-    def iterate(
-        self: AsyncDataObject[NeedsNoTenant],
-        class_name: type[Untenanted],
         *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True],
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
@@ -752,9 +745,17 @@ class AsyncDataObject(Generic[Usable_contra]):
     @overload
     def iterate(
         self: AsyncDataObject[NeedsNoTenant],
-        class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[PageOptions[A]],
-    ) -> AsyncIterator[A]: ...
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = ...,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncIterator[Untenanted]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -891,16 +892,10 @@ class AsyncDataObject(Generic[Usable_contra]):
     def export(
         self: AsyncDataObject[NeedsNoTenant],
         class_name: type[Untenanted],
-        **options: Unpack[ExactExportOptions[Untenanted]],
-    ) -> AsyncExport[Untenanted]: ...
-    @overload
-    def export(
-        self: AsyncDataObject[NeedsNoTenant],
-        class_name: type[Untenanted],
         *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True],
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
         vectors: bool | Sequence[str] = False,
         tenant: str | None = None,
         parallel: int = 4,
@@ -912,9 +907,19 @@ class AsyncDataObject(Generic[Usable_contra]):
     @overload
     def export(
         self: AsyncDataObject[NeedsNoTenant],
-        class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[ExportOptions[A]],
-    ) -> AsyncExport[A]: ...
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = ...,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> AsyncExport[Untenanted]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,

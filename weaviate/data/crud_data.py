@@ -38,7 +38,6 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes._typing.queries import CheckedClassWithoutTenants
     from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
     from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
     from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -539,16 +538,12 @@ class DataObject(Generic[Usable_contra]):
     ) -> Iterator[JsonObject]: ...
     @overload
     def iterate(
-        self: DataObject[NeedsNoTenant], class_name: type[Untenanted], **options: Unpack[ExactPageOptions[Untenanted]]
-    ) -> Iterator[Untenanted]: ...
-    @overload
-    def iterate(
         self: DataObject[NeedsNoTenant],
         class_name: type[Untenanted],
         *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True],
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
@@ -556,11 +551,19 @@ class DataObject(Generic[Usable_contra]):
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[Untenanted]: ...
     @overload
-    def iterate(  # pyright reports this one for a forgotten tenant. Without it, it would ask for a `str`.
+    def iterate(
         self: DataObject[NeedsNoTenant],
-        class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[PageOptions[A]],
-    ) -> Iterator[A]: ...
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = ...,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        tenant: str | None = None,
+        include: Sequence[str] | None = None,
+        batch_size: int | Literal["auto"] = "auto",
+        after: UUID | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Iterator[Untenanted]: ...
     def iterate(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,
@@ -697,16 +700,12 @@ class DataObject(Generic[Usable_contra]):
     ) -> Export[JsonObject]: ...
     @overload
     def export(
-        self: DataObject[NeedsNoTenant], class_name: type[Untenanted], **options: Unpack[ExactExportOptions[Untenanted]]
-    ) -> Export[Untenanted]: ...
-    @overload
-    def export(
         self: DataObject[NeedsNoTenant],
         class_name: type[Untenanted],
         *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True],
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
         vectors: bool | Sequence[str] = False,
         tenant: str | None = None,
         parallel: int = 4,
@@ -716,11 +715,21 @@ class DataObject(Generic[Usable_contra]):
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[Untenanted]: ...
     @overload
-    def export(  # pyright reports this one for a forgotten tenant. Without it, it would ask for a `str`.
+    def export(
         self: DataObject[NeedsNoTenant],
-        class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[ExportOptions[A]],
-    ) -> Export[A]: ...
+        class_name: type[Untenanted],
+        *,
+        where: Where | AnyDict | Condition[Untenanted] | None = ...,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        vectors: bool | Sequence[str] = False,
+        tenant: str | None = None,
+        parallel: int = 4,
+        batch_size: int = 1000,
+        resume: str | None = None,
+        progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+    ) -> Export[Untenanted]: ...
     def export(  # type: ignore[misc]  # pyright: ignore[reportInconsistentOverload]
         self,
         class_name: ClassName,

@@ -63,9 +63,7 @@ def selection_methods(owner: Class, *, is_stub: bool) -> list[str]:
         _method("__stored__", ["cls", tags], f"{name}[{tag} | wv.strict.Stored, wv.strict.NoScores]"),
     ]
     if owner.multi_tenant and not is_stub:  # a stub has it without `--strict` too
-        of_class.append(
-            ["def __tenant__(cls) -> str: ...  # type: ignore[override]  # ty: ignore[invalid-method-override]"]
-        )
+        of_class.append(["def __tenant__(cls) -> str: ...  # type: ignore[override]  # ty: ignore"])
     widening = ["self", f"row: {name}[{before}, {next_}]", f"tag: wv.strict.Of[{tag}]"]
     by_keywords = f"self: {name}[{before}, wv.strict.AfterKeywords[{next_}]]"
     grouped = f"self: {name}[{before}, wv.strict.AfterGrouping[{next_}]]"

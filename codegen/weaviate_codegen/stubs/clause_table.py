@@ -37,12 +37,14 @@ class Clause:
     """The forms of a clause on a checked query.
 
     `typed` is what a query for a typed class takes beside names and dicts. `selecting` has the forms that add to the
-    selection of a `--strict` class, which come before all others.
+    selection of a `--strict` class, which come before all others. `unchecked` is the variable for the queries that keep
+    the real signature.
     """
 
     forms: list[Form]
     typed: str = "Never"
     selecting: list[Form] = field(default_factory=list[Form])
+    unchecked: str = "_Unchecked"
 
 
 def _reads(names: str = "", arguments: str = "", result: str = "Query") -> str:
@@ -223,9 +225,12 @@ def _selecting(before: str, checkers: set[Checker], **types: str) -> list[Form]:
 
 
 def _selecting_values() -> list[Form]:
+    """Return the forms of `with_additional`. On a `TypedClient`, it takes only the typed values of its own class."""
+    untyped = "AnyDict | dicts.AdditionalFields[str]"
     return [
         *_selecting("_Row", set(Checker), properties="Additions[selections.Tag, _Row, selections.Result]"),
-        Form("checks.SelectedAdds[_Self]"),
+        Form("checks.SelectedAdds[_Self, str]"),
+        Form("checks.SelectedAdds[_Self, Never]", {"properties": f"Typed | Sequence[Typed | str] | {untyped}"}),
         Form(_reads(result="Adds"), checkers=frozenset(OTHERS)),
     ]
 
@@ -262,7 +267,7 @@ CLAUSES = {
             "Filterable[A]",
             _selecting_itself("SelectedGroups", "GroupedRow"),
         ),
-        "with_additional": Clause(_additional(), "checks.AdditionalOf[A]", _selecting_values()),
+        "with_additional": Clause(_additional(), "checks.AdditionalOf[A]", _selecting_values(), "_Plain"),
         "with_generate": Clause(_generate(), "Filterable[A]", _selecting_itself("SelectedGenerates", "GeneratingRow")),
         "with_rerank": Clause(
             _name(_reads("TakesText[_Name]", result="Reranks"), "property"),

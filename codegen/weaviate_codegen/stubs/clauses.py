@@ -20,6 +20,7 @@ VARIABLES = """\
 _Self = TypeVar("_Self")
 _Same = TypeVar("_Same")
 _Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Plain = TypeVar("_Plain", bound=queries.OfPlainClient)
 _Vector = TypeVar("_Vector", bound=str)
 _Text = TypeVar("_Text", bound=str)
 """ + "".join(
@@ -86,7 +87,7 @@ def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Ite
         return
     unchecked = _overloads(method, clause.selecting, clause.typed, checker)
     if all(form.self_type for form in clause.forms):
-        unchecked.append(method.typed("_Unchecked").on("_Unchecked"))
+        unchecked.append(method.typed(clause.unchecked).on(clause.unchecked))
     for signature in unchecked:
         yield from _with_variables(signature, checker)
     yield from _overloads(method, clause.forms, clause.typed, checker)

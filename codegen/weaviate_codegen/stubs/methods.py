@@ -131,7 +131,7 @@ class Methods:
         typed = list(self._typed_query(method))
         by_name = _left_to_table(method.typed(properties="Properties | None"))
         # Before the others, this saves time. But editors show the first overload, so that stays a typed one.
-        start = int(self._checker is not Checker.MYPY)
+        start = int(self._checker is Checker.PYRIGHT or (self._checker is Checker.OTHERS and method.name == "get"))
         yield from (*typed[:start], by_name, *typed[start:])
 
     def _typed_query(self, method: Signature) -> Iterator[Signature]:

@@ -228,7 +228,8 @@ class _ResourceWriter:
             if key == "Query.get" and self._checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
                 table += " | _Selections"
             members.append(f"Also[{table}]" if table in _WITHOUT_RESULTS else f"Table[{table}]")
-        docstring = f"{textwrap.fill(f'`{method.call}`', 108)}\n\n{method.docstring}"
+        paragraphs = [each for each in method.docstring.split("\n\n") if not each.startswith(">>>")]
+        docstring = "\n\n".join([textwrap.fill(f"`{method.call}`", 108), *paragraphs])
         if self._checker is Checker.MYPY:
             yield wrap(f"    {method.name}: {' | '.join([*members[1:], members[0]])}")
         elif self._checker is Checker.PYRIGHT:

@@ -139,8 +139,9 @@ class Signature:
 def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override: bool = False) -> Iterator[str]:
     """Yield the lines of a method in a class.
 
-    Editors show the docstring of one overload at a time. Only the first has the examples and details. No editor reads
-    the stubs for mypy, and pyright shows the docstring of the base class for an override.
+    Editors show the docstring of one overload at a time. Only the first has the examples and details, and the last of
+    a clause, which jedi and pyrefly show. No editor reads the stubs for mypy, and pyright shows the docstring of the
+    base class for an override.
     """
     distinct = dict.fromkeys(signatures)
     for index, signature in enumerate(distinct):
@@ -150,7 +151,9 @@ def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override:
             yield wrap(f"    {signature}")
             continue
         yield wrap(f"    {str(signature).removesuffix(' ...')}")
-        yield quoted(signature.docstring if index == 0 else signature.summary, indent=8)
+        yield quoted(
+            signature.docstring if index == 0 or signature.self_type == "_Self" else signature.summary, indent=8
+        )
 
 
 def quoted(docstring: str, indent: int) -> str:

@@ -70,7 +70,7 @@ def test_an_overload_that_is_written_out_has_the_parameters_of_its_method(method
     known_to_an_object = {"class_name", "tenant"} - own.keys()
 
     assert list(own) == [name for name in real if name not in known_to_an_object]
-    assert [name for name, item in own.items() if item.default not in (item.empty, real[name].default)] == []
+    assert [name for name, item in own.items() if item.default not in (item.empty, ..., real[name].default)] == []
 
 
 def test_every_type_of_options_is_compared():

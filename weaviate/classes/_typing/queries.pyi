@@ -116,3 +116,6 @@ WithoutChecks: TypeAlias = (
     | TypedAggregate[Any, Any, Any, _NoChecks]
     | AsyncTypedAggregate[Any, Any, Any, _NoChecks]
 )
+OfPlainClient: TypeAlias = (
+    TypedGet[Any, Any, Any, str, Any, _NoChecks] | AsyncTypedGet[Any, Any, Any, str, Any, _NoChecks]
+)

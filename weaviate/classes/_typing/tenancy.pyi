@@ -11,26 +11,39 @@ A parameter can't be both `type[A]` and of that type argument. So where a call n
 `TypedClient` has an overload for `Untenanted`, and the other clients have one with `self: DataObject[MultiTenant]`.
 
 The order of overloads matters. If a method is passed on, as to `asyncio.to_thread`, mypy takes the first whose keywords
-fit, so one that requires the tenant comes first. Of those that fit equally well, pyright reports the last.
+fit, so one that requires the tenant comes first. Of those that fit equally well, pyright reports the last. It counts
+a default against an overload if its type has a variable, unless the default is `...`.
 """
 
+# pyright: reportRedeclaration=false
 # ruff: noqa: PYI001
 
-from typing import Protocol
+from typing import Final, Protocol
 
 from typing_extensions import TypeVar
 
 from weaviate.types import TypedClass
 
-# If a protocol has no parameter, mypy lists all overloads for an object that doesn't fit it.
-_None_co = TypeVar("_None_co", covariant=True, default=None)
+MYPY: Final = False  # `by_checker.pyi` explains these two
+TYPE_CHECKING_WITH_PYREFLY: Final = False
 
-class NeedsNoTenant(Protocol[_None_co]):
-    """Not known to be multi-tenant. Other classes need `tenant=`, or `client.with_options(tenant=...)`."""
+if MYPY:
+    if not TYPE_CHECKING_WITH_PYREFLY:
+        # If a protocol has no parameter, mypy lists all overloads for an object that doesn't fit it.
+        _None_co = TypeVar("_None_co", covariant=True, default=None)
 
-    @classmethod
-    def __tenant__(cls) -> _None_co: ...
-    def __object__(self) -> None: ...
+        class NeedsNoTenant(Protocol[_None_co]):
+            @classmethod
+            def __tenant__(cls) -> _None_co: ...
+            def __object__(self) -> None: ...
+
+else:
+    class NeedsNoTenant(Protocol):
+        """Not known to be multi-tenant. Other classes need `tenant=`, or `client.with_options(tenant=...)`."""
+
+        @classmethod
+        def __tenant__(cls) -> None: ...
+        def __object__(self) -> None: ...
 
 class MultiTenant(TypedClass):
     @classmethod

@@ -26,6 +26,7 @@ from weaviate.types import AnyDict, JsonObject, SequenceNotStr, UUID, Vector
 _Self = TypeVar("_Self")
 _Same = TypeVar("_Same")
 _Unchecked = TypeVar("_Unchecked", bound=queries.WithoutChecks)
+_Plain = TypeVar("_Plain", bound=queries.OfPlainClient)
 _Vector = TypeVar("_Vector", bound=str)
 _Text = TypeVar("_Text", bound=str)
 _Checks = TypeVar("_Checks")
@@ -561,9 +562,15 @@ class TypedGetClauses(
         properties: Additions[selections.Tag, _Row, selections.Result],
     ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, _Text, _State, _Checks]: ...
     @overload
-    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self: ...
+    def with_additional(self: checks.SelectedAdds[_Self, str], properties: Any) -> _Self: ...
     @overload
-    def with_additional(self: _Unchecked, properties: Any) -> _Unchecked: ...
+    def with_additional(
+        self: checks.SelectedAdds[_Self, Never],
+        properties: checks.AdditionalOf[A] | Sequence[checks.AdditionalOf[A] | str] | AnyDict
+        | dicts.AdditionalFields[str],
+    ) -> _Self: ...
+    @overload
+    def with_additional(self: _Plain, properties: Any) -> _Plain: ...
     @overload
     def with_additional(
         self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],

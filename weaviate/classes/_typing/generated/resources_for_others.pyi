@@ -22,7 +22,6 @@ from weaviate.batch.results import UpdateResult
 from weaviate.classes._typing import dicts, queries, selections
 from weaviate.classes._typing.checks import Method
 from weaviate.classes._typing.for_others import NoResult, Table
-from weaviate.classes._typing.queries import CheckedClassWithoutTenants
 from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
 from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
 from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -462,22 +461,20 @@ class data_object_iterate(Method, Generic[_Usable]):
     ) -> Iterator[A]: ...
     @overload
     def __call__(
-        self: data_object_iterate[NeedsNoTenant], class_name: type[Untenanted],
-        **options: Unpack[ExactPageOptions[Untenanted]],
+        self: data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True], properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        tenant: str | None = None, include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto",
+        after: UUID | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[Untenanted]: ...
     @overload
     def __call__(
         self: data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None, tenant: str | None = None,
+        where: Where | AnyDict | Condition[Untenanted] | None = ..., exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ..., tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Iterator[Untenanted]: ...
-    @overload
-    def __call__(
-        self: data_object_iterate[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[PageOptions[A]],
-    ) -> Iterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
@@ -537,22 +534,20 @@ class async_data_object_iterate(Method, Generic[_Usable]):
     ) -> AsyncIterator[A]: ...
     @overload
     def __call__(
-        self: async_data_object_iterate[NeedsNoTenant], class_name: type[Untenanted],
-        **options: Unpack[ExactPageOptions[Untenanted]],
+        self: async_data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True], properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        tenant: str | None = None, include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto",
+        after: UUID | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[Untenanted]: ...
     @overload
     def __call__(
         self: async_data_object_iterate[NeedsNoTenant], class_name: type[Untenanted], *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None, tenant: str | None = None,
+        where: Where | AnyDict | Condition[Untenanted] | None = ..., exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ..., tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncIterator[Untenanted]: ...
-    @overload
-    def __call__(
-        self: async_data_object_iterate[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[PageOptions[A]],
-    ) -> AsyncIterator[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
@@ -612,22 +607,21 @@ class data_object_export(Method, Generic[_Usable]):
     ) -> Export[A]: ...
     @overload
     def __call__(
-        self: data_object_export[NeedsNoTenant], class_name: type[Untenanted],
-        **options: Unpack[ExactExportOptions[Untenanted]],
+        self: data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True], properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[Untenanted]: ...
     @overload
     def __call__(
         self: data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None, vectors: bool | Sequence[str] = False,
+        where: Where | AnyDict | Condition[Untenanted] | None = ..., exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ..., vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> Export[Untenanted]: ...
-    @overload
-    def __call__(
-        self: data_object_export[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[ExportOptions[A]],
-    ) -> Export[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
@@ -688,22 +682,21 @@ class async_data_object_export(Method, Generic[_Usable]):
     ) -> AsyncExport[A]: ...
     @overload
     def __call__(
-        self: async_data_object_export[NeedsNoTenant], class_name: type[Untenanted],
-        **options: Unpack[ExactExportOptions[Untenanted]],
+        self: async_data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
+        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = ...,
+        exact: Literal[True], properties: Sequence[str | Selectable[Untenanted]] | None = ...,
+        vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
+        resume: str | None = None, progress: bool | None = None,
+        consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[Untenanted]: ...
     @overload
     def __call__(
         self: async_data_object_export[NeedsNoTenant], class_name: type[Untenanted], *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False,
-        properties: Sequence[str | Selectable[Untenanted]] | None = None, vectors: bool | Sequence[str] = False,
+        where: Where | AnyDict | Condition[Untenanted] | None = ..., exact: bool = False,
+        properties: Sequence[str | Selectable[Untenanted]] | None = ..., vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
         progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
     ) -> AsyncExport[Untenanted]: ...
-    @overload
-    def __call__(
-        self: async_data_object_export[NeedsNoTenant], class_name: CheckedClassWithoutTenants[A, V, object],
-        **options: Unpack[ExportOptions[A]],
-    ) -> AsyncExport[A]: ...
     @overload
     def __call__(
         self, class_name: str, *, where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
@@ -848,13 +841,7 @@ class CheckedDataObject(
 
         Return the object with this uuid, or None if it does not exist.
 
-        If `class_name` is a typed class, the result is an instance of that class.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-        {'title': 'Tides'}"""
+        If `class_name` is a typed class, the result is an instance of that class."""
     if TYPE_CHECKING:
         get: data_object_get[_Usable] | Table[_Pages]
         """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
@@ -882,14 +869,7 @@ class CheckedDataObject(
 
         If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
         request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> for title in ("Tides", "Currents"):
-        ...     uuid = client.data_object.create({"title": title}, "Article")
-        >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
-        ['Currents', 'Tides']"""
+        each object."""
     if TYPE_CHECKING:
         export: data_object_export[_Usable] | Table[_Exports]
         """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
@@ -915,15 +895,7 @@ class CheckedDataObject(
 
         The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
         majority of the replicas is available, each page takes one more request, which checks whether a node has come
-        back. A key with few permissions needs more requests, as in `iterate`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides", "wordCount": 300}, "Article")
-        >>> for batch in client.data_object.export("Article"):
-        ...     for article in batch.to_dicts():
-        ...         print(article["properties"])
-        {'title': 'Tides', 'wordCount': 300}"""
+        back. A key with few permissions needs more requests, as in `iterate`."""
     @overload
     def delete(
         self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
@@ -1372,11 +1344,11 @@ class async_query_get(Method, Generic[_State]):
 
 class query_aggregate(Method, Generic[_State]):
     @overload
+    def __call__(self, class_name: str) -> NoResult: ...
+    @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
     ) -> TypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
@@ -1386,11 +1358,11 @@ class query_aggregate(Method, Generic[_State]):
 
 class async_query_aggregate(Method, Generic[_State]):
     @overload
+    def __call__(self, class_name: str) -> NoResult: ...
+    @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
     ) -> AsyncTypedAggregate[A, _Vector, queries.Ready, _Checks]: ...
-    @overload
-    def __call__(self, class_name: str) -> NoResult: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithTenants[A, _Vector, _Checks],
@@ -1404,11 +1376,6 @@ class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
         """`get(class_name, properties=None)`
 
         Create a query that returns the objects of a class, with the selected `properties`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.query.get("Article", ["title"]).with_limit(2).build()
-        '{Get{Article(limit:2){title}}}'
 
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
         objects. By default, it selects the uuid and all properties except references and blobs."""

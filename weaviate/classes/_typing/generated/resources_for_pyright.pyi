@@ -698,14 +698,7 @@ class CheckedBatch(Batch, Generic[_KnownName, _Untenanted, _Reference, _Writes, 
     queries. `output="verbose"` also lists the objects, and `dry_run=True` deletes nothing.
 
     The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf". The client warns about this.
-    With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-    >>> where = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
-    >>> client.batch.delete_objects("Article", where)["results"]["successful"]
-    1"""
+    With `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does."""
 
 class ReadyBatch(CheckedBatch[_KnownName, _Untenanted, _Reference, _Writes, _Deletes, _Updates, TypedClass]): ...
 
@@ -1121,13 +1114,7 @@ class CheckedReference(Reference, Generic[_KnownName, _Untenanted, _Reference, _
     """`add(from_uuid, from_property_name, to_uuid, from_class_name=None, to_class_name=None,
     consistency_level=None, tenant=None)`
 
-    Add a reference.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> client.schema.create_class({"class": "Article", "properties": [{"name": "next", "dataType": ["Article"]}]})
-    >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
-    >>> client.data_object.reference.add(first, "next", second, "Article", "Article")"""
+    Add a reference."""
     delete: Checked[
         RealReferenceDelete[
             ReferenceDelete[_KnownName, _Reference, None], Also[AddTenantToReferenceDelete[_Untenanted]], _Usable,
@@ -1882,12 +1869,7 @@ class CheckedDataObject(
 
     Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
-    Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
-    '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
+    Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     update: Checked[
         RealDataObjectUpdate[DataObjectUpdate[None] | Also[_Writes], Also[AddTenantToUpdate[_Untenanted]], _Usable]
     ]
@@ -1897,14 +1879,7 @@ class CheckedDataObject(
 
     None removes a property. References in a dict are appended to the stored references. For an object of a typed
     class, only the properties that changed since it was read are sent, and changed references replace the stored
-    references. Raises `UnexpectedStatusCodeException` if the object does not exist.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
-    >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
-    >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-    {'title': 'Currents', 'words': 3}"""
+    references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     replace: Checked[
         RealDataObjectReplace[DataObjectReplace[None] | Also[_Writes], Also[AddTenantToReplace[_Untenanted]], _Usable]
     ]
@@ -1926,13 +1901,7 @@ class CheckedDataObject(
 
     Return the object with this uuid, or None if it does not exist.
 
-    If `class_name` is a typed class, the result is an instance of that class.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> uuid = client.data_object.create({"title": "Tides"}, "Article")
-    >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-    {'title': 'Tides'}"""
+    If `class_name` is a typed class, the result is an instance of that class."""
     get: Checked[
         RealDataObjectGet[DataObjectGet[_KnownName] | Table[_Pages], Also[AddTenantToGet[_Untenanted]], _Usable]
     ]
@@ -1964,14 +1933,7 @@ class CheckedDataObject(
 
     If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
     request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-    each object.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> for title in ("Tides", "Currents"):
-    ...     uuid = client.data_object.create({"title": title}, "Article")
-    >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
-    ['Currents', 'Tides']"""
+    each object."""
     export: Checked[
         RealDataObjectExport[
             DataObjectExport[_KnownName] | Table[_Exports], Also[AddTenantToExport[_Untenanted]], _Usable,
@@ -2000,15 +1962,7 @@ class CheckedDataObject(
 
     The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
     majority of the replicas is available, each page takes one more request, which checks whether a node has come
-    back. A key with few permissions needs more requests, as in `iterate`.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> uuid = client.data_object.create({"title": "Tides", "wordCount": 300}, "Article")
-    >>> for batch in client.data_object.export("Article"):
-    ...     for article in batch.to_dicts():
-    ...         print(article["properties"])
-    {'title': 'Tides', 'wordCount': 300}"""
+    back. A key with few permissions needs more requests, as in `iterate`."""
     delete: Checked[
         RealDataObjectDelete[DataObjectDelete[_KnownName, None], Also[AddTenantToDelete[_Untenanted]], _Usable]
     ]
@@ -2341,11 +2295,6 @@ class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
     """`get(class_name, properties=None)`
 
     Create a query that returns the objects of a class, with the selected `properties`.
-
-    >>> import weaviate
-    >>> client = weaviate.Client(":memory:")
-    >>> client.query.get("Article", ["title"]).with_limit(2).build()
-    '{Get{Article(limit:2){title}}}'
 
     A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
     objects. By default, it selects the uuid and all properties except references and blobs."""
