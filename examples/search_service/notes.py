@@ -82,6 +82,8 @@ class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search
         def __stored__(
             cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
         ) -> Note[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
+        @classmethod
+        def __tenant__(cls) -> str: ...  # type: ignore[override]  # ty: ignore
         def __widen__(
             self, row: Note[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
         ) -> Note[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...

@@ -212,3 +212,26 @@ def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
     assert "READY" in words
     assert "beacon" in keys
     assert (words | keys) & of_the_server == set()
+
+
+def test_a_strict_module_has_its_clients_and_no_stub(generate):
+    generate(PAGE, "--strict")
+
+    made = load()
+
+    assert made.TypedClient is made.TenantClient is weaviate.Client
+    assert made.AsyncTypedClient is made.AsyncTenantClient is weaviate.AsyncClient
+    assert {"TypedClient", "PageProperty", "PageSort", "PageWhere"} <= set(made.__all__)
+    assert not Path("made.pyi").exists()
+    assert generate(PAGE, "--check") == 0
+
+
+def test_the_classes_of_a_strict_module_keep_their_names(generate):
+    generate({"classes": [PAGE, {"class": "PageWhere"}, {"class": "TenantClient"}]}, "--strict")
+
+    made = load()
+
+    assert [made.PageWhere.__collection__, made.TenantClient.__collection__] == ["PageWhere", "TenantClient"]
+    assert [name for name in made.__all__ if made.__all__.count(name) > 1 or not hasattr(made, name)] == []
+    with pytest.raises(ValidationError, match="titel"):
+        TypeAdapter(made.PageWhere_).validate_python({"path": ["titel"], "operator": "Equal", "valueText": "a"})
