@@ -209,7 +209,7 @@ def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
     words = {word for node in literals for word in re.findall(r"\w+", ast.unparse(node.slice))}
     keys = {ast.unparse(node.target) for node in nodes if isinstance(node, ast.AnnAssign)}
 
-    assert "READY" in words
+    assert "totalResults" in words
     assert "beacon" in keys
     assert (words | keys) & of_the_server == set()
 

@@ -98,9 +98,7 @@ def test_a_clause_must_be_checked_or_exempt(tmp_path):
 
 @pytest.mark.stress
 def test_a_new_parameter_reaches_every_overload(tmp_path):
-    files = generate_with(
-        tmp_path, "def with_ask(self, content: Ask | AnyDict", "def with_ask(self, content: Ask, n: int"
-    )
+    files = generate_with(tmp_path, "content: Ask | AnyDict", "content: Ask, n: int")
 
     for checker in "mypy", "pyright", "others":
         nodes = ast.walk(ast.parse(files[f"clauses_for_{checker}.pyi"]))
