@@ -43,3 +43,19 @@ def test_an_empty_value_of_another_type_is_missing(load, empty, filled):
 @pytest.mark.parametrize("values", [[[]], [{}, {"size": 1}], [[{}, {"size": 1}]], [{"n": []}, {"n": [1]}]], ids=str)
 def test_an_empty_value_is_stored_if_it_has_a_type(load, values):
     assert load(*values) == values
+
+
+@pytest.mark.since("1.30")  # 1.24 rejects a nested null
+@pytest.mark.parametrize("latitude", [52.123456789, "52.1 N"])
+def test_an_object_is_not_reduced_to_what_the_server_reads_as_coordinates(load, latitude):
+    [stored] = load({"latitude": latitude, "longitude": 4.25, "altitude": None})
+
+    assert stored["latitude"] == latitude
+
+
+@pytest.mark.since("1.30")  # 1.24 rejects a nested null
+@pytest.mark.parametrize("more", [{}, {"altitude": None}], ids=str)
+def test_missing_coordinates_leave_the_class_readable(load, more):
+    places = [{"latitude": north, "longitude": east, **more} for north, east in [(1.5, 2.5), (1.5, None), (None, None)]]
+
+    assert load(*places)[1:] == [{"latitude": 1.5}, {}]

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 OBJECT_TYPES = frozenset({"object", "object[]"})
 
 _SCALARS = frozenset[type]({str, int, float, bool})
+_COORDINATES = frozenset({"latitude", "longitude"})
 _MAX_DEPTH = 20
 
 
@@ -65,17 +66,29 @@ class EmptyValues:
             return not all(map(is_mapping, value))
         return not (self._data_type.endswith("[]") and is_empty_list(value))
 
-    def pruned(self, value: Any, path: str, report: Callable[[str], None], parents: tuple[int, ...] = ()) -> Any:
-        """Return a copy of a value without the fields that are left out. `report` gets the path of each.
+    def pruned(self, value: Any, name: str, report: Callable[[str], None]) -> Any:
+        """Return the value of the property `name` without the fields that are left out. `report` gets their paths."""
+        left_out: list[str] = []
+        kept = self._pruned(value, name, left_out.append, ())
+        # The server reads an object with just these two fields as coordinates. It rounds numbers to 32 bits, and any
+        # other value fails every read of the object.
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/storobj/enrich_schema_datatypes.go
+        if is_mapping(kept) and frozenset(kept) == _COORDINATES:
+            kept = {key: item for key, item in kept.items() if not is_empty(item)}
+            if frozenset(kept) == _COORDINATES:
+                return value
+        for path in left_out:
+            report(path)
+        return kept
 
-        `parents` are the ids of the enclosing values, to detect cycles.
-        """
+    def _pruned(self, value: Any, path: str, report: Callable[[str], None], parents: tuple[int, ...]) -> Any:
+        """Prune a value at any depth. `parents` are the ids of the enclosing values, to detect cycles."""
         has_fields = not self._data_type or self._data_type in OBJECT_TYPES
         if not has_fields or id(value) in parents or len(parents) > _MAX_DEPTH:
             return value
         parents += (id(value),)
         if is_list_or_tuple(value):
-            return [self.pruned(item, path, report, parents) for item in value]
+            return [self._pruned(item, path, report, parents) for item in value]
         if not is_mapping(value) or _SCALARS.issuperset(map(type, value.values())):
             return value
         kept: JsonObject = {}
@@ -84,5 +97,5 @@ class EmptyValues:
             if field.leaves_out(item):
                 report(f"{path}.{name}")
             else:
-                kept[name] = field.pruned(item, f"{path}.{name}", report, parents)
+                kept[name] = field._pruned(item, f"{path}.{name}", report, parents)
         return kept
