@@ -28,6 +28,8 @@ class ObjectFactory:
         """The fields for whose converted values the class has raised."""
         self._unseen: set[str] = set()
         """Amounts and days that have been None so far. A class that converts other fields likely converts these too."""
+        self._overridden: set[str] = set()
+        """The fields that got the same new value in both calls. That may be no conversion, as in `min(total, CAP)`."""
         self._has_compared = False
 
     def create(self, read_row: Callable[[], Row]) -> Any:
@@ -41,7 +43,8 @@ class ObjectFactory:
         in_question = set[str]() if self._has_compared else (call.replaced | row.ambiguous) - call.stored
         if any(key in call.replaced or row.stored[key] != 0 for key in in_question):  # 0 is the same in every unit
             call = self._compare(call, Call(self._class, read_row(), call.stored | in_question))
-        if misread := call.stored - call.typed - self._needed - (row.ambiguous - self._unseen):
+        may_stay_stored = self._needed | (row.ambiguous - self._unseen - self._overridden)
+        if misread := call.stored - call.typed - may_stay_stored:
             # The class has computed with a value such as "open" where it expects `Status.OPEN`.
             self._stored -= misread
             call = Call(self._class, read_row(), call.typed | self._stored)
@@ -73,7 +76,9 @@ class ObjectFactory:
         second.typed -= {key for key in second.typed - first.stored if second.is_empty(key)}
         if typed := second.typed - first.stored:
             self._remember(second)
-        return second if any(repr(second.values[key]) != repr(first.values[key]) for key in typed) else first
+        differing = {key for key in typed if repr(second.values[key]) != repr(first.values[key])}
+        self._overridden = (typed & first.replaced) - differing
+        return second if differing else first
 
     def _remember(self, call: Call) -> None:
         row = call.row

@@ -286,6 +286,22 @@ def test_a_class_that_overrides_a_member_in_one_row_sees_members_in_the_others(r
     assert [hit.is_open for hit in read(Hit, {"wordCount": 0}, {}, {})] == [False, True, True]
 
 
+def test_a_class_that_overrides_an_amount_or_a_day_in_some_rows_sees_converted_values_in_the_others(read):
+    @dataclasses.dataclass
+    class Hit:
+        word_count: Decimal
+        published_at: datetime.date
+
+        def __post_init__(self):
+            if self.word_count > 1000:
+                self.word_count, self.published_at = Decimal(1000), datetime.date.min
+            self.label = f"{self.word_count / 10!r} {self.published_at}"
+
+    hits = read(Hit, *({"wordCount": amount} for amount in (1999, 2999, 11, 1999, 11)))
+
+    assert hits[2].label == hits[4].label == "Decimal('1.1') 2024-01-01"
+
+
 def test_a_class_that_refuses_duplicates_keeps_its_first_object(read):
     registry = {}
 
