@@ -136,7 +136,8 @@ def unknown_key(key: Any, path: str, known: Iterable[str]) -> WeaviateQueryError
     if not isinstance(key, str):
         return QueryTypeError(f"the keys of {path} must be str, {type_name(key)} was given")
     keys = sorted(known)
-    hint = did_you_mean(key, keys) or f": its keys are {', '.join(keys)}"
+    is_ambiguous = sum(each.startswith(key) for each in keys) > 1  # such as "value" in a filter
+    hint = ("" if is_ambiguous else did_you_mean(key, keys)) or f": its keys are {', '.join(keys)}"
     return QueryValueError(with_regeneration(f"{path} has no key {key!r}{hint}"))
 
 

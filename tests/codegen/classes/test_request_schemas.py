@@ -92,3 +92,8 @@ def test_the_reference_has_the_size_for_ten_properties(tmp_path, name):
 
     row = f"| `{name}` | {size:,} |"
     assert row in (ROOT / "docs" / "reference" / "request-filters.md").read_text()
+
+
+def test_a_value_without_its_type_is_not_corrected_to_an_arbitrary_one(library):
+    with pytest.raises(ValueError, match=r"no key 'value': its keys are .*valueInt.*valueText"):
+        TypeAdapter(library.ArticleWhere).validate_python({"path": ["title"], "operator": "Equal", "value": "sea"})
