@@ -379,6 +379,13 @@ def test_status_200_for_head_means_that_an_object_exists(call):
     assert calls[call]() == 1
 
 
+@pytest.mark.parametrize(("level", "found"), [(None, 8), ("ONE", 3)])
+def test_an_exact_delete_asks_a_quorum_for_its_matches_by_default(level, found):
+    batch = Node(3, leader=Node()).client.batch.configure(consistency_level=level)
+
+    assert batch.delete_objects("Note", OLD, exact=True, dry_run=True)["results"]["matches"] == found
+
+
 def test_an_update_waits_for_a_replica_that_has_just_frozen():
     text = 'search index note: cannot achieve consistency level "QUORUM": read error: context deadline exceeded'
     node = Node()

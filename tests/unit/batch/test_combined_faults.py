@@ -5,28 +5,40 @@ from contextlib import suppress
 import pytest
 
 from tests.support.definitions import ONE, THREE, TWO
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import Retry, WeaviateErrorRetryConf
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.batch import Batch
+from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateBaseError
 
 INVALID = "invalid text property 'n' on class 'Article': not a string"
+TOO_LONG = "connection to Cohere failed with status: 400 error: the text is too long"
+LARGE_RESPONSE = ResponseCannotBeDecodedException("The response is too large", answer(200))
 RETRY_ALL = {"weaviate_error_retries": WeaviateErrorRetryConf(2)}
 
 
 class Server(FaultServer):
-    """A fault may also be a list with the fate of each item: "stored", the text of an error, or None for no result."""
+    """A fault may also be a list with the fate of each item: "stored", the text of an error, or None for no result.
+
+    An exception is raised after the items were stored.
+    """
 
     def __init__(self, *plan, **options):
         super().__init__(*plan, **options)
         self.rejection = INVALID
         self.deadlines = []
+        self.lookup_statuses = []
 
     def send(self, request, deadline):
-        self.deadlines.append((deadline.connect, deadline.read, deadline.total))
+        self.deadlines.append(deadline.at)
+        if request.method == "GET" and self.lookup_statuses:
+            return answer(self.lookup_statuses.pop(0))
         return super().send(request, deadline)
 
     def _batch(self, items, size):
+        if self.plan and isinstance(self.plan[0], BaseException):
+            self.carry_out(items)
+            raise self.plan.popleft()
         if not (self.plan and isinstance(self.plan[0], list)):
             return super()._batch(items, size)
         self.batches.append(items)
@@ -74,7 +86,7 @@ def test_a_rejected_item_and_an_unanswered_one_are_both_sent_again(make_batch):
     add(batch, ONE, TWO, THREE)
 
     assert outcome(batch) == (3, 0, 0)
-    assert len(server.objects) == 3
+    assert sorted(server.sent[1:]) == [[ONE], [THREE]]
 
 
 @pytest.mark.parametrize("fates", [[INVALID, None], [None, INVALID], [None, "stored"], [INVALID, "stored"]])
@@ -87,6 +99,37 @@ def test_the_later_version_wins_if_two_have_different_fates(make_batch, fates):
     batch.flush()
 
     assert server.value(ONE) == 2
+
+
+def test_a_rejected_version_that_a_later_one_has_replaced_keeps_its_own_error(make_batch):
+    batch = make_batch(Server([INVALID, "stored"]), **RETRY_ALL)
+
+    add(batch, ONE, ONE)
+    batch.flush()
+
+    assert [(failed.reason, failed.status) for failed in batch.failed_objects] == [(INVALID, 200)]
+
+
+@pytest.mark.parametrize("use_messages", [False, True])
+@pytest.mark.filterwarnings("ignore:Dep002")
+def test_create_objects_has_the_results_of_all_attempts(make_batch, use_messages):
+    server = Server(["stored", None])
+    server._store = lambda item: item | {"creationTimeUnix": 7, "result": {}}
+    batch = make_batch(server, use_messages=use_messages)
+
+    add(batch, ONE, TWO)
+
+    assert [result["creationTimeUnix"] for result in batch.create_objects()] == [7, 7]
+
+
+@pytest.mark.parametrize(("fault", "shrinks"), [("timeout", True), ("500", True), ("reset", False), ("", False)])
+def test_a_dynamic_batch_shrinks_only_for_a_server_that_is_overloaded(make_batch, fault, shrinks):
+    batch = make_batch(Server(fault), dynamic=True, batch_size=40, timeout_retries=0, connection_error_retries=0)
+
+    add(batch, ONE)
+    outcome(batch)
+
+    assert (batch.recommended_num_objects < 40) == shrinks
 
 
 # One uuid in several places
@@ -149,9 +192,12 @@ def carry_out_first_request_late(server, clock):
     return catch_up
 
 
+@pytest.mark.parametrize("first", ["timeout", "504"])
 @pytest.mark.parametrize("second", ["", "timeout", "timeout stored"])
-def test_a_late_write_does_not_replace_a_later_version_whatever_happens_to_its_request(make_batch, clock, second):
-    server = Server("timeout", "", second)
+def test_a_late_write_does_not_replace_a_later_version_whatever_happens_to_its_request(
+    make_batch, clock, first, second
+):
+    server = Server(first, "", second)
     batch = make_batch(server)
     catch_up = carry_out_first_request_late(server, clock)
 
@@ -162,6 +208,7 @@ def test_a_late_write_does_not_replace_a_later_version_whatever_happens_to_its_r
     catch_up()
 
     assert server.value(ONE) == 2
+    assert sum(clock.slept) < 100
 
 
 @pytest.mark.parametrize("second", ["", "reset stored", "timeout stored"])
@@ -212,7 +259,172 @@ def test_a_similar_reference_is_not_taken_for_one_whose_request_failed(make_batc
     assert list(server.references.values()) == [1, 1]
 
 
+@pytest.mark.parametrize(("name", "tenant"), [("Article", "b"), ("Book", "a")])
+def test_each_source_with_one_uuid_is_looked_up_for_its_own_references(make_batch, name, tenant):
+    server = Server("", "reset")
+    batch = make_batch(server)
+    add(batch, ONE, tenant="a")
+    add(batch, ONE, name=name, tenant=tenant)
+    server.before_batch = lambda items: len(server.batches) == 2 and server.carry_out(items[1:])
+
+    refer(batch, tenant="a")
+    batch.add_reference(ONE, name, "cites", TWO, "Article", tenant)
+
+    assert (outcome(batch), list(server.references.values())) == ((4, 0, 0), [1, 1])
+
+
+@pytest.mark.parametrize(("beacon", "is_found"), [(f"weaviate://localhost/Book/{TWO}", True), ("broken", False)])
+@pytest.mark.filterwarnings("ignore:.*to_object_class_name")
+def test_a_reference_without_a_class_is_found_by_the_uuid_of_its_target(make_batch, beacon, is_found):
+    server = Server("", "reset")
+    batch = make_batch(server)
+    batch.add_data_object({"cites": [{"beacon": beacon}]}, "Article", ONE)
+
+    refer(batch, target_class=None)
+
+    assert (outcome(batch), server.references.total()) == ((2, 0, 0), not is_found)
+
+
+@pytest.mark.parametrize("fate", [INVALID, TOO_LONG, None])
+def test_an_object_that_awaits_a_late_write_is_not_forgotten_when_others_are_sent_again(make_batch, fate):
+    server = Server("timeout", "", ["stored", fate, fate])
+    batch = make_batch(server, **RETRY_ALL)
+    add(batch, ONE)
+    batch.flush()
+
+    add(batch, ONE, TWO, THREE, n=2)
+
+    assert outcome(batch) == (4, 0, 0)
+    assert [uuid for sent in server.sent[3:] for uuid in sent] == [TWO, THREE]
+
+
+def test_a_reference_that_awaits_a_late_write_may_be_stored_if_it_cannot_be_looked_up(make_batch):
+    server = Server("timeout")
+    server.lookup_statuses = [403]
+    batch = make_batch(server)
+
+    add(batch, ONE)
+    refer(batch)
+
+    assert outcome(batch) == (1, 0, 1)
+
+
+def test_a_reference_that_a_late_write_doubles_is_reported(make_batch, clock):
+    server = Server("timeout")
+    server.carry_out([{"class": "Article", "id": ONE, "properties": {}}])
+    batch = make_batch(server)
+    carry_out_first_request_late(server, clock)
+
+    refer(batch)
+    batch.flush()
+
+    assert "stored twice" in batch.failed_references[0].reason
+
+
+def test_a_reference_whose_source_is_missing_gets_the_server_s_error_after_a_lookup(make_batch):
+    class WithClass(Server):
+        def send(self, request, deadline):
+            return answer(200, {}) if "/nodes" in request.target else super().send(request, deadline)
+
+    batch = make_batch(WithClass("reset"))
+
+    refer(batch)
+
+    assert outcome(batch) == (0, 1, 0)
+
+
+def test_a_reference_that_was_there_before_is_not_reported_as_doubled(make_batch):
+    server = Server("", "", "reset stored")
+    batch = make_batch(server)
+    add(batch, ONE)
+
+    for _ in range(2):
+        refer(batch)
+        batch.flush()
+
+    assert outcome(batch) == (3, 0, 0)
+
+
+@pytest.mark.parametrize("target_class", ["Book", None])
+@pytest.mark.filterwarnings("ignore:.*to_object_class_name")
+def test_a_failed_object_without_a_tenant_holds_back_the_references_of_any_tenant(make_batch, target_class):
+    batch = make_batch(Server(["stored", INVALID]))
+    add(batch, ONE, tenant="a")
+    add(batch, TWO, name="Book")
+
+    refer(batch, target_class=target_class, tenant="a")
+    refer(batch, target_class="Article", tenant="a")
+    batch.flush()
+
+    assert [failed.reason for failed in batch.failed_references] == [f"not sent, because Book {TWO} was not stored"]
+
+
 # Lookups
+
+
+@pytest.mark.parametrize(("status", "expected"), [(500, (2, 0, 0)), (403, (1, 0, 1))])
+def test_a_reference_whose_lookup_fails_is_not_sent_again(make_batch, status, expected):
+    server = Server("", "reset stored")
+    server.lookup_statuses = [status]
+    batch = make_batch(server)
+
+    add(batch, ONE)
+    refer(batch)
+
+    assert (outcome(batch), server.references.total()) == (expected, 1)
+    assert all("403" in failed.reason for failed in batch.failed_references)
+
+
+@pytest.mark.parametrize(("fault", "expected"), [("reset", (1, 1, 0)), ("timeout", (1, 0, 1))])
+def test_a_lookup_ends_the_doubt_about_a_reference_unless_a_late_write_may_store_it(make_batch, fault, expected):
+    batch = make_batch(Server("", fault, "422"))
+
+    add(batch, ONE)
+    refer(batch)
+
+    assert outcome(batch) == expected
+
+
+@pytest.mark.parametrize("error", [KeyboardInterrupt(), LARGE_RESPONSE], ids=["Ctrl-C", "large response"])
+def test_references_whose_response_was_not_read_are_stored_once(make_batch, error):
+    server = Server("", error)
+    batch = make_batch(server)
+    add(batch, ONE)
+    refer(batch)
+    refer(batch, target=THREE)
+
+    with suppress(KeyboardInterrupt):
+        batch.flush()
+
+    assert (outcome(batch), server.references.total()) == ((3, 0, 0), 2)
+
+
+@pytest.mark.parametrize(("total", "first"), [(None, 8), (99, 8), (3, 3)])
+def test_no_write_or_lookup_outlasts_the_timeout_of_a_flush(clock, total, first):
+    server = Server("timeout stored", "reset")
+    batch = Batch(connection_over(server, clock=clock, retry=Retry(), total=total)).configure(dynamic=False)
+    add(batch, ONE)
+    refer(batch)
+    start = clock.now
+
+    batch.flush(timeout=8)
+
+    assert server.deadlines[0] == start + first
+    assert max(server.deadlines) <= start + 8
+
+
+@pytest.mark.parametrize("seconds", [1, 2, 3, 18, 20, 40])
+@pytest.mark.parametrize("plan", [["timeout"], ["", "timeout"], ["timeout", "", "reset stored"]], ids=str)
+def test_a_flush_whose_time_ends_during_any_wait_leaves_the_rest_to_the_next(make_batch, clock, plan, seconds):
+    server = Server(*plan)
+    batch = make_batch(server)
+    add(batch, ONE)
+    refer(batch)
+
+    batch.flush(timeout=seconds)
+
+    assert sum(clock.slept) <= seconds
+    assert (outcome(batch), server.references.total()) == ((2, 0, 0), 1)
 
 
 def test_each_write_and_each_lookup_has_the_consistency_level_and_the_tenant(make_batch):
@@ -234,6 +446,8 @@ def test_each_write_and_each_lookup_has_the_consistency_level_and_the_tenant(mak
         (["reset", "422"], (0, 0, 1)),
         (["500", "items fail"], (0, 0, 1)),
         (["empty", "422"], (0, 0, 1)),
+        ([LARGE_RESPONSE], (0, 0, 1)),
+        (["300"], (0, 1, 0)),
     ],
     ids=str,
 )

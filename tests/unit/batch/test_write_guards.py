@@ -6,6 +6,7 @@ from tests.support.definitions import uid
 from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
 from tests.support.stand_ins import answer
 from weaviate.exceptions import QueryValueError, WeaviateQueryError
+from weaviate.local.server_settings import Settings
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -176,3 +177,77 @@ def test_an_exact_delete_spares_an_object_that_has_just_been_changed(notes):
     notes.before_delete_of(uid(2), lambda: notes.put(2, "salt"))
 
     assert notes.delete(SEA, exact=True) == [0]
+
+
+def test_an_exact_delete_refuses_a_not_with_two_operands(notes):
+    with pytest.raises(QueryValueError, match="Not takes one operand"):
+        notes.delete({"operator": "Not", "operands": [SEA, SEA]}, exact=True)
+
+
+@pytest.fixture
+def _small_pages(monkeypatch):
+    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 2)
+
+
+@pytest.mark.usefixtures("_small_pages")
+@pytest.mark.parametrize(
+    ("options", "listed", "deleted"), [({}, 3, 3), ({"all": True}, 6, 6), ({"all": True, "dry_run": True}, 3, 0)]
+)
+def test_an_exact_delete_stops_at_the_server_s_limit_unless_all_are_wanted(options, listed, deleted):
+    notes = Notes(["sea"] * 6, settings=Settings(maximum_results=3))
+
+    assert notes.delete(SEA, exact=True, output="verbose", **options) == list(range(deleted))
+
+    results = notes.result["results"]
+    assert (results["limit"], results["matches"], results["successful"]) == (3, 6, deleted)
+    assert [item["id"] for item in results["objects"]] == [uid(number) for number in range(listed)]
+
+
+@pytest.mark.usefixtures("_small_pages")
+def test_an_exact_delete_counts_the_failures_of_all_pages():
+    notes = Notes(["sea"] * 3)
+    notes.direct.schema.update_class_shard("Note", "READONLY", "a")
+
+    assert notes.delete(SEA, exact=True) == []
+    assert notes.result["results"]["failed"] == 3
+
+
+@pytest.mark.usefixtures("_small_pages")
+def test_a_delete_by_a_reference_means_the_matches_from_before_its_first_page():
+    notes = Notes(["sea"])
+    for number in range(1, 5):
+        notes.put(number, "sea", cites=[{"beacon": f"weaviate://localhost/Note/{uid(number - 1)}"}])
+
+    assert notes.delete(SEA | {"path": ["cites", "Note", "text"]}, exact=True) == [1, 2, 3, 4]
+    assert notes.result["results"]["objects"] is None
+
+
+def test_a_filter_that_contains_itself_is_refused(notes):
+    endless = all_of(FIRST)
+    endless["operands"].append(endless)
+
+    with pytest.raises(QueryValueError, match="nested too deeply"):
+        notes.delete(endless)
+
+
+def test_a_pattern_warns_only_if_it_reaches_a_text_by_one_of_its_words():
+    notes = Notes(["Sea\nsalt", "deep water"])
+
+    assert notes.delete(where("text", "Like", "SEA*")) == [0]
+    with pytest.raises(UserWarning, match="deep water"):
+        notes.delete(where("text", "Like", "wat*"))
+
+
+def test_a_repeated_delete_warns_once():
+    notes = Notes(["deep sea"] * 3, settings=Settings(maximum_results=2))
+
+    with pytest.warns(UserWarning, match="exact=True") as caught:
+        assert notes.delete(SEA, all=True) == [0, 1, 2]
+
+    assert len(caught) == 1
+
+
+def test_a_text_that_stands_for_null_leaves_the_matches_alone(notes):
+    result = notes.client.batch.update_objects("Note", {"n": "-"}, where=FIRST, tenant="a", null="-")
+
+    assert (result.unchanged, notes.changed()) == (1, [])

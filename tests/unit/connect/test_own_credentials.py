@@ -6,9 +6,16 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.definitions import prop
+from tests.support.stand_ins import ScriptedLocalMode, answer
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, World, failing, status
 from weaviate import AuthApiKey, AuthBearerToken, AuthClientPassword
-from weaviate.exceptions import UnauthorizedException, WeaviateConnectionError
+from weaviate.exceptions import (
+    AuthenticationFailedException,
+    QueryValueError,
+    UnauthorizedException,
+    WeaviateConnectionError,
+)
 
 LOGIN = AuthClientPassword("ann", "secret")
 WITH_PASSWORD = WEAVIATE.replace("//", "//a:b@")
@@ -120,14 +127,17 @@ def test_credentials_do_not_follow_a_redirect_to_another_server(credentials, own
     assert (world.lines[-1], world.authorizations[-1]) == (SCHEMA, own)
 
 
-def test_a_write_whose_token_is_rejected_is_sent_again_as_it_was_with_a_new_token():
+@pytest.mark.parametrize("credentials", [LOGIN, AuthBearerToken("old", 300, "refresh")], ids=["login", "token"])
+def test_a_write_whose_token_is_rejected_is_sent_again_as_it_was_with_a_new_token(credentials, caplog):
+    caplog.set_level("DEBUG", "weaviate")
     world = World()
-    client = world.client(LOGIN)
-    world.accepted = "Bearer access-2"
+    client = world.client(credentials)
+    world.accepted = f"Bearer access-{world.issued + 1}"
 
     client.rest.graphql.post(body={"query": "{a}"})
 
     assert world.requests[-1].content == b'{"query":"{a}"}'
+    assert caplog.messages[-1].endswith("attempt 1")
 
 
 @pytest.mark.parametrize(
@@ -144,11 +154,71 @@ def test_a_rejected_token_that_is_not_renewed_is_an_error(provider, may_pass):
         client.schema.get()
 
     assert isinstance(caught.value, WeaviateConnectionError) == may_pass
+    assert ("can't be refreshed for now" in str(caught.value)) == may_pass
 
 
-def test_a_read_with_a_token_is_retried_after_a_lost_connection():
+@each_credential
+def test_a_read_is_retried_after_a_lost_connection(credentials, own):
     world = World({SCHEMA: [failing(httpx.ReadError("reset")), {"classes": []}]})
-    client = world.client(LOGIN, additional_config=weaviate.Config(retry=weaviate.Retry(base=1e-9, cap=1e-9)))
+    client = world.client(credentials, additional_config=weaviate.Config(retry=weaviate.Retry(base=1e-9, cap=1e-9)))
 
     assert client.schema.get() == {"classes": []}
-    assert world.issued == 1
+    assert world.authorizations[-2:] == [own, own]
+
+
+def test_a_redirect_does_not_lead_to_a_service_whose_prefix_starts_alike():
+    world = World({f"GET {WEAVIATE}/team/v1/schema": status(307, location="/team2/v1/schema")})
+    world.answers[f"GET {WEAVIATE}/team/v1/meta"] = {"version": "1.39.0"}
+
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match="307"):
+        world.client(AuthApiKey("ann"), f"{WEAVIATE}/team").schema.get()
+
+
+def test_a_login_removes_the_password_in_the_url_from_the_headers():
+    connection = World().client(LOGIN, WITH_PASSWORD)._connection
+
+    assert "authorization" not in dict(connection.headers)
+
+
+# Cached classes
+
+
+class Roles(ScriptedLocalMode):
+    """Only Ann sees the class Secret."""
+
+    def script(self, request, send):
+        if request.target == "/v1/graphql":
+            return answer(200, {"data": {"Get": {"Secret": []}}})
+        if request.target != "/v1/schema":
+            return send(request)
+        name = "Secret" if ("authorization", "ann") in request.headers else "Public"
+        return answer(200, {"classes": [{"class": name, "properties": [prop("title", "text")]}]})
+
+    def client(self, key):
+        config = weaviate.Config(validation="schema", retry=None)
+        return weaviate.Client(
+            WEAVIATE, additional_headers={"Authorization": key}, transport=self, additional_config=config
+        )
+
+
+def ask(client):
+    return client.query.get("Secret", ["title"]).do()
+
+
+def test_a_copy_for_another_user_does_not_see_the_cached_classes():
+    client = Roles().client("ann")
+    ask(client)
+
+    with pytest.raises(QueryValueError, match="Secret"):
+        ask(client.with_options(headers={"Authorization": "ben"}))
+
+
+def test_a_caller_whose_function_fails_learns_nothing_from_the_cache():
+    keys = ["ann"]
+    client = Roles().client(lambda: keys[0])
+    ask(client)
+
+    keys.clear()
+
+    with pytest.raises(AuthenticationFailedException):
+        client.query.get("Secret", ["titel"]).do()

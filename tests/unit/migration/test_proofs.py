@@ -159,6 +159,16 @@ def test_an_old_class_is_deleted_if_its_successor_has_equal_or_later_versions(te
     assert scene.is_tidy()
 
 
+def test_a_dropped_property_does_not_keep_the_old_class():
+    scene = Scene("moved alias")
+    scene.put(THREE, 3)
+    allow_writes = once("clean up", lambda: scene.client.schema.update_class_shard("Article_v2", "READY"))
+
+    scene.apply(after=allow_writes, drop=["Article.note"])
+
+    assert scene.is_tidy()
+
+
 def test_later_versions_prove_nothing_in_a_successor_with_other_settings():
     scene = with_writable_old_class()
     scene.client.data_object.update({"words": 7}, "Article", ONE)

@@ -9,8 +9,10 @@ from dataclasses import replace
 import pytest
 from graphql import Visitor, parse, print_ast, value_from_ast_untyped, visit
 
+from tests.support.definitions import prop
 from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
 from tests.support.stand_ins import answer
+from weaviate.exceptions import QueryValueError
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import where_node
 from weaviate.local.server_settings import Settings
@@ -46,7 +48,7 @@ class WrongIndexes(Notes):
             return given | {"operands": [self.as_indexed(operand) for operand in given["operands"]]}
         if positive := {"NotEqual": "Equal", "ContainsNone": "ContainsAny"}.get(given["operator"]):
             return negated(self.as_indexed(given | {"operator": positive}))
-        (name,) = given["path"]
+        name = given["path"][-1]
         if name in {"text", "len(text)"}:
             is_indexed = negated(where("indexed", "Equal", UNINDEXED))
             return all_of(given | {"path": [name.replace("text", "indexed")]}, is_indexed)
@@ -139,13 +141,11 @@ def test_unindexed_texts_that_the_server_does_not_list_are_all_spared():
 
 
 @each_write
-def test_a_text_that_is_written_after_the_lookup_of_many_unindexed_objects_is_spared(write, monkeypatch):
+@pytest.mark.parametrize("moment", [4, 6, 8, 99])
+def test_a_text_that_joins_many_unindexed_objects_meanwhile_is_spared(write, moment, monkeypatch):
     class LateWriter(WrongIndexes):
         def script(self, request, send):
-            is_listing = request.method == "DELETE" or b'sort:[{path:["_id"]' in (request.content or b"").replace(
-                b"\\", b""
-            )
-            if is_listing and 3 not in self.uuids:
+            if len(self.requests) == moment or b'"dryRun":false' in (request.content or b""):
                 self.put(3, "?", indexed=UNINDEXED)
             return super().script(request, send)
 
@@ -153,4 +153,128 @@ def test_a_text_that_is_written_after_the_lookup_of_many_unindexed_objects_is_sp
     notes = LateWriter((None, UNINDEXED), (None, UNINDEXED), ("sea", "sea"))
 
     assert write(notes, IS_NULL) == [0, 1]
-    assert 3 in notes.uuids
+
+
+def test_a_delete_of_many_unindexed_objects_goes_on_beyond_the_server_s_limit(monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.null_filters.FEW", 1)
+    notes = WrongIndexes(*[(None, UNINDEXED)] * 3, settings=Settings(maximum_results=2))
+
+    assert notes.delete(IS_NULL, all=True) == [0, 1, 2]
+
+
+def test_an_update_warns_once_of_a_lookup_that_failed(monkeypatch):
+    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 1)
+    notes = WrongIndexes(*LENGTHS, (None, None))
+    notes.answers["Aggregate"] = answer(403)
+
+    with pytest.warns(UserWarning, match="a negated length was left out") as caught:
+        assert notes.update(NOT_THREE) == [1, 5]
+
+    assert len(caught) == 1
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        where("n", "NotEqual", 0),
+        where("text", "NotEqual", KEPT),
+        negated(NOT_THREE),
+        negated(where("id", "NotEqual", KEPT)),
+        negated(where("id", "Like", "a*")),
+        where("len(text)", "NotEqual", 9),
+        negated({"path": ["cites", "Note", "n"], "operator": "Equal", "valueInt": 1}),
+    ],
+)
+def test_a_filter_that_no_wrong_index_misleads_is_sent_as_it_is(given):
+    notes = WrongIndexes(*LENGTHS)
+
+    notes.delete(given)
+
+    assert json.loads(notes.requests[-1].content)["match"]["where"] == given
+
+
+def test_a_stale_list_of_texts_is_spared():
+    class Lists(WrongIndexes):
+        def as_indexed(self, given):
+            return super().as_indexed(given | {"path": ["text"]} if given.get("path") == ["tags"] else given)
+
+    notes = Lists((None, None))
+    notes.put(1, None, tags=["?"])
+
+    assert notes.delete(where("tags", "IsNull", True)) == [0]
+
+
+def test_a_stale_object_is_spared_if_it_matches_another_condition_only_after_that_was_corrected():
+    class LateProperty(WrongIndexes):
+        def as_indexed(self, given):
+            return NOTHING if given.get("path") == ["year"] else super().as_indexed(given)
+
+    notes = LateProperty((None, None), ("?", None))
+    notes.direct.schema.property.create("Note", prop("year", "int"))
+
+    assert notes.delete(all_of(IS_NULL, where("year", "IsNull", True))) == [0]
+
+
+def test_only_the_matches_of_the_filter_are_searched_for_stale_objects():
+    notes = WrongIndexes((None, None), *[("?", None)] * 3, *[("sea", "sea")] * 3, settings=Settings(maximum_results=3))
+
+    assert notes.delete(any_of(all_of(IS_NULL, where("n", "LessThan", 2)), where("n", "GreaterThan", 3)), all=True) == [
+        0,
+        4,
+        5,
+        6,
+    ]
+
+
+def test_lengths_are_protected_from_the_first_version_that_has_not():
+    notes = WrongIndexes(*LENGTHS, answers={"/v1/meta": answer(200, {"version": "1.33.0"})})
+
+    assert notes.delete(NOT_THREE) == [1, 3, 4]
+
+
+# Places
+
+CIRCLE = {"geoCoordinates": {"latitude": 0, "longitude": 0}, "distance": {"max": 1000}}
+NEAR = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": CIRCLE}
+
+
+class LostPlaces(WrongIndexes):
+    """A note at each of some latitudes. The geo index has lost note 0."""
+
+    def __init__(self, *latitudes, answers=(), **options):
+        super().__init__(answers={"/v1/meta": answer(200, {"version": "1.40.0"}), **dict(answers)}, **options)
+        self.direct.schema.property.create("Note", prop("place", "geoCoordinates"))
+        for number, latitude in enumerate(latitudes):
+            self.put(number, "sea", place={"latitude": latitude, "longitude": 0})
+
+    def as_indexed(self, given):
+        return all_of(given, where("n", "GreaterThan", 0)) if "valueGeoRange" in given else super().as_indexed(given)
+
+
+@each_write
+def test_a_write_outside_an_area_spares_a_place_that_the_index_has_lost(write):
+    assert write(LostPlaces(0, 0, 9), negated(NEAR)) == [2]
+
+
+@each_write
+@pytest.mark.parametrize("latitudes", [(0, 0, 0), (9, 9, 0, 0)], ids=["a lost place", "too many to check"])
+def test_it_is_refused_if_the_area_has_more_places_than_a_search_returns(write, latitudes):
+    notes = LostPlaces(*latitudes, settings=Settings(maximum_results=2))
+
+    with pytest.raises(QueryValueError, match="Not would delete objects inside the area.*place"):
+        write(notes, negated(NEAR))
+
+    assert notes.changed() == []
+
+
+def test_it_is_not_refused_if_its_matches_are_seen_to_be_outside():
+    assert LostPlaces(9, 0, 0, settings=Settings(maximum_results=2)).delete(negated(NEAR)) == [0]
+
+
+def test_without_the_search_of_an_area_only_a_delete_inside_it_goes_on():
+    notes = LostPlaces(0, 0, 9, answers={"{Get{": answer(403)})
+
+    with pytest.raises(QueryValueError, match="its search failed"):
+        notes.delete(negated(NEAR))
+    with pytest.warns(UserWarning, match="a geo filter was left out"):
+        assert notes.delete(NEAR) == [1]
