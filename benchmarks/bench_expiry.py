@@ -55,7 +55,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure what the rule for expired objects costs.")
     parser.add_argument("--version", default=servers.NEWEST, help="the server's version, by default the newest")
     parser.add_argument("--size", type=int, default=30_000, help="the number of objects")
-    parser.add_argument("--expired", default="0,300,15000", help="numbers of expired objects, separated by commas")
+    parser.add_argument("--expired", default="0,15000", help="numbers of expired objects, separated by commas")
     parser.add_argument("--range-index", action="store_true", help="set indexRangeFilters on the date")
     options = parser.parse_args()
     release = servers.newest_release(options.version)

@@ -45,7 +45,8 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
         if (search := call.plain_search(contents)) and contents.rows != stage.contents().rows:
             # Or the fault has struck only expired objects, as an offset does that skips them.
             living = filter_for(contents.matches(call.where).values())
-            shown.append(stage.plain_answer(replace(search, sent_where=living)))
+            of_living = replace(search, sent_where=living, names_living=isinstance(call, SearchWalk))
+            shown.append(stage.plain_answer(of_living))
         plain = next((each for each in shown if each and each.problem), plain)
     if is_same and plain and plain.is_right and isinstance(call, Count):
         plain = replace(plain, problem=call.problem(plain.result, contents, contents))  # by the same standard

@@ -10,8 +10,12 @@ import pytest
 
 import weaviate
 from tests.server.roles_guide import SETTINGS
-from tests.support.expiring_classes import DAY, NO_CLEAN_UP, create, numbers, store, uuid_of
+from tests.support.cluster import CLASS, ClusterNode
+from tests.support.definitions import prop
+from tests.support.expiring_classes import DAY, NO_CLEAN_UP, create, definition, numbers, store, typed, uuid_of
 from tests.support.servers import NEWEST
+from tests.support.stand_ins import ScriptedLocalMode
+from weaviate.connect.transport import Response
 from weaviate.exceptions import ObjectAlreadyExistsException
 from weaviate.local import LocalTransport
 from weaviate.rbac import Permissions
@@ -265,6 +269,31 @@ def test_the_date_of_a_proxy_removes_nothing(admin, url):
         with pytest.raises(ObjectAlreadyExistsException):
             client.data_object.create(memory(), uuid=uuid_of(2))
         assert client.batch.import_objects(rows(2), memory, if_exists="skip").skipped == 1
+
+
+@pytest.mark.parametrize("level", ["ONE", "QUORUM"])
+def test_a_replica_that_has_missed_a_renewal_removes_nothing(level):
+    majority, given = LocalTransport(), definition(properties=[prop("until", "date")]) | {"class": CLASS}
+    node, memory = ClusterNode(majority), typed(given)
+    for replica, expired in (node.local, {1}), (majority, ()):
+        owner = weaviate.Client("http://localhost:8080", transport=replica)
+        owner.schema.create_class(given)
+        store(owner, memory, [1], expired)
+    client = weaviate.Client("http://localhost:8080", transport=node)
+
+    with pytest.raises(ObjectAlreadyExistsException):
+        client.data_object.create(memory(), uuid=uuid_of(1), consistency_level=level)
+
+    assert "DELETE" not in [request.method for request in node.requests]
+
+
+def test_an_import_that_can_not_query_reads_the_objects_that_it_finds():
+    refusals = dict.fromkeys(["/graphql", "/Search"], Response(403))
+    client = weaviate.Client("http://localhost:8080", transport=ScriptedLocalMode(answers=refusals))
+    memory = with_two_expired(client)
+
+    assert client.batch.import_objects(rows(0, 2), memory, if_exists="skip").skipped == 1
+    assert stored(client, memory, "n") == [None, 1, 2, 3]
 
 
 def test_a_key_that_may_not_delete_is_told_of_the_expiry(admin, url):
