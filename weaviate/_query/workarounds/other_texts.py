@@ -8,6 +8,7 @@ from itertools import compress
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_property
 from weaviate._core.tokenization import TOKENIZERS
 from weaviate._query.conditions import by_uuids, combined, lone_range, read_whole, signed_conditions
 from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
@@ -98,7 +99,11 @@ class OtherTexts(Workaround):
 
     def _page(self, whole: ExactFilter, where: JsonObject) -> StageFlow[dict[str, JsonObject]]:
         where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
-        page, _ = yield from self.server.first_rows(" ".join([*whole.selection, UUID]), FEW, where=where)
+        date = None
+        if self.server.connection.apis.local_time is not None:  # local mode warns if a query leaves out this date
+            date = expiry_property((yield from self.server.recent_class(self.server.class_name)))
+        selection = " ".join(filter(None, [*whole.selection, date, UUID]))
+        page, _ = yield from self.server.first_rows(selection, FEW, where=where)
         return dict(zip(uuids_of(page), page, strict=True))
 
     def _matches(self, exact: ExactFilter, rows: dict[str, JsonObject]) -> StageFlow[set[str]]:
