@@ -129,7 +129,7 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
         help="the column with the uuid, or `content` to derive uuids from the objects; default: id, if there is one",
     )
     parser.add_argument("--vector", metavar="COLUMN", help="the column with the vector; default: vector")
-    parser.add_argument("--tenant", metavar="TENANT", help="the tenant of the objects")
+    _add_tenant(parser, "the tenant of the objects")
     parser.add_argument(
         "--if-exists", choices=["replace", "skip"], default="replace", help="for rows whose uuid the class has"
     )
@@ -178,7 +178,7 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--where", metavar="JSON", help="export only objects that match this filter")
     parser.add_argument("--exact", action="store_true", help="compare the texts of --where as whole values")
     parser.add_argument("--vectors", action="store_true", help="add the vectors")
-    parser.add_argument("--tenant", metavar="TENANT", help="the tenant whose objects are exported")
+    _add_tenant(parser, "the tenant whose objects are exported")
     parser.add_argument(
         "--spreadsheet",
         action="store_true",
@@ -362,6 +362,11 @@ def _add_url(parser: argparse.ArgumentParser) -> None:
         help="a server such as http://localhost:8080, or a file of local mode such as library.db",
     )
     add_connection_options(parser)
+
+
+def _add_tenant(parser: argparse.ArgumentParser, purpose: str) -> None:
+    parser.add_argument("--tenant", metavar="TENANT", help=purpose)
+    parser.add_argument("--t", dest="tenant", help=argparse.SUPPRESS)  # as an abbreviation, it could mean --timeout
 
 
 def _add_failed(parser: argparse.ArgumentParser) -> None:

@@ -168,3 +168,15 @@ def test_a_timeout_must_be_a_positive_number(command: Command, seconds: str) -> 
     finished = command("schema", "show", "--url", ":memory:", "--timeout", seconds)
 
     assert f"--timeout must be a number of seconds greater than 0, {seconds} was given" in finished.err
+
+
+def test_t_is_short_for_tenant_although_there_is_timeout(command: Command, tmp_path: Path) -> None:
+    database, rows = tmp_path / "notes.db", tmp_path / "notes.jsonl"
+    rows.write_text('{"title": "Tides"}')
+    with weaviate.Client(path=database) as client:
+        client.schema.create_class({"class": "Note", "multiTenancyConfig": {"enabled": True}})
+        client.schema.add_class_tenants("Note", [weaviate.Tenant("jo")])
+
+    command("import", rows, "--class", "Note", "--url", database, "--t", "jo")
+
+    assert "Tides" in command("export", "--class", "Note", "--out", "-", "--url", database, "--t=jo").out
