@@ -17,6 +17,7 @@ import httpx2
 
 from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
+from weaviate.version import __version__
 from weaviate_codegen.errors import CodegenError
 
 if TYPE_CHECKING:
@@ -26,6 +27,12 @@ TOTAL_SECONDS = 60.0
 MAX_BYTES = 64 * 2**20
 MAX_REASON = 300
 """The maximum number of characters to show of a server's error message."""
+
+_HEADERS = {
+    "Accept": "application/json",
+    "Content-Type": "application/json",
+    "User-Agent": f"weaviate-typed/{__version__}",
+}
 
 _FILE_HINT = (
     ". For a file of local mode, run `weaviate schema show --url FILE --json > schema.json`, "
@@ -127,14 +134,15 @@ def _request(method: str, url: str, access: Access, body: bytes | None = None) -
         verify = True if access.ca is None else ssl.create_default_context(cafile=access.ca)
     except OSError as error:
         raise CodegenError(f"--ca: not a certificate authority: {error}", access.ca) from error
-    headers = [("Accept", "application/json"), ("Content-Type", "application/json"), *access.headers]
 
     async def exchange() -> tuple[httpx2.Response, bytes]:
         content = bytearray()
         async with (
             asyncio.timeout(TOTAL_SECONDS),
-            httpx2.AsyncClient(verify=verify, timeout=None, trust_env=not _needs_no_proxy(url)) as client,
-            client.stream(method, url, headers=headers, content=body) as response,
+            httpx2.AsyncClient(
+                headers=_HEADERS, verify=verify, timeout=None, trust_env=not _needs_no_proxy(url)
+            ) as client,
+            client.stream(method, url, headers=access.headers, content=body) as response,
         ):
             async for part in response.aiter_bytes():
                 content += part

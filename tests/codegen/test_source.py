@@ -21,6 +21,7 @@ from weaviate_codegen.source import (
 )
 
 from tests.support.web_servers import QuietHandler, WebServer, free_port, running
+from weaviate import __version__
 
 CERTIFICATE = Path(__file__).parent / "data" / "loopback.pem"  # for 127.0.0.1, signed by itself, with its key
 
@@ -73,6 +74,15 @@ def test_nothing_is_sent_that_was_not_given(server):
     assert (method, path) == ("GET", "/v1/meta")
     assert headers["Accept"] == "application/json"
     assert "Authorization" not in headers
+
+
+@pytest.mark.parametrize(
+    ("given", "sent"), [([], f"weaviate-typed/{__version__}"), (["--header", "user-agent: mine"], "mine")]
+)
+def test_a_request_has_one_user_agent(server, given, sent):
+    fetch_json(server.url, options(*given))
+
+    assert [value for name, value in server.requests[0][2].items() if name.lower() == "user-agent"] == [sent]
 
 
 def test_the_key_and_headers_are_sent(server, monkeypatch):
