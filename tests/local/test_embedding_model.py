@@ -145,8 +145,9 @@ class Hub(QuietHandler):
     do_HEAD = do_GET
 
 
-def embed_with_cache(cache, environment):
-    program = "from weaviate.local import ModelVectorizer; print(ModelVectorizer('tests/words').vector('sea bread'))"
+def embed_with_cache(cache, environment, pooling=None):
+    model = f"ModelVectorizer('tests/words', pooling={pooling!r})"
+    program = f"from weaviate.local import ModelVectorizer; print({model}.vector('sea bread'))"
     places = {"HF_HOME": str(cache), "HF_HUB_CACHE": str(cache), "HF_HUB_DISABLE_TELEMETRY": "1"}
     return run_python("-c", program, env=os.environ | places | environment)
 
@@ -162,10 +163,30 @@ def test_a_partly_cached_model_gets_its_missing_files_once(tmp_path):
 
 
 @pytest.mark.tools
-def test_a_partly_cached_model_is_an_error_without_a_network(tmp_path):
-    cache_weights_and_tokenizer(tmp_path)
+@pytest.mark.parametrize("modules", [None, '[{"path": "1_Pooling", "type": "models.Pooling"}]'])
+def test_a_partly_cached_model_is_an_error_without_a_network(tmp_path, modules):
+    cached = cache_weights_and_tokenizer(tmp_path)
+    if modules:
+        (cached / "snapshots" / COMMIT / "modules.json").write_text(modules)
 
     assert "OSError: the model 'tests/words' may be only partly in" in embed_with_cache(tmp_path, OFFLINE).stderr
+
+
+@pytest.mark.tools
+def test_a_partly_cached_model_with_a_given_pooling_needs_no_network(tmp_path):
+    cache_weights_and_tokenizer(tmp_path)
+
+    assert embed_with_cache(tmp_path, OFFLINE, "cls").stdout == "[1.0, 0.0]\n"
+
+
+@pytest.mark.tools
+def test_a_download_that_left_no_list_of_files_loads_without_a_network(tmp_path):
+    (cache_weights_and_tokenizer(tmp_path) / "snapshots" / COMMIT / "tokenizer_config.json").write_text("{}")
+
+    done = embed_with_cache(tmp_path, OFFLINE)
+
+    assert json.loads(done.stdout) == pytest.approx([0.6, 0.8])
+    assert "may be only partly in the cache" in done.stderr
 
 
 @pytest.mark.tools

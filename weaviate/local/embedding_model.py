@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import logging
 import os
 from collections import defaultdict
 from contextlib import suppress
@@ -45,7 +46,7 @@ class ModelVectorizer:
         # ONNX Runtime reports its use to Microsoft, unless this is set before it is imported.
         os.environ.setdefault("ORT_DISABLE_TELEMETRY", "1")
         runtime, tokenizers = _package("onnxruntime"), _package("tokenizers")
-        folder = _model_folder(model)
+        folder = _model_folder(model, needs_pooling=pooling is None)
         weights = _weights(folder)
         if weights is None:
             raise ValueError(
@@ -108,7 +109,7 @@ def _package(name: str) -> Any:
     return optional_package(name, "an embedding model", "model")
 
 
-def _model_folder(model: str | os.PathLike[str]) -> Path:
+def _model_folder(model: str | os.PathLike[str], *, needs_pooling: bool) -> Path:
     """Return the local folder of a model, and download the model from Hugging Face if it is not cached."""
     folder = Path(model).expanduser()
     if folder.is_dir():
@@ -130,7 +131,7 @@ def _model_folder(model: str | os.PathLike[str]) -> Path:
             f"{DEFAULT_MODEL!r}, or give a folder ({reason})"
         ) from error
     if _weights(folder) and _unknown_settings(model, folder):
-        _complete(model, folder)
+        _complete(model, folder, needs_pooling=needs_pooling)
     return folder
 
 
@@ -144,8 +145,11 @@ def _unknown_settings(model: str, folder: Path) -> list[str]:
     return [name for name in _SETTINGS if look_up(model, name, revision=folder.name) is None]
 
 
-def _complete(model: str, folder: Path) -> None:
-    """Download the missing settings of a cached revision. The cache also remembers which ones don't exist."""
+def _complete(model: str, folder: Path, *, needs_pooling: bool) -> None:
+    """Download the missing settings of a cached revision. The cache also remembers which ones don't exist.
+
+    If that fails, a folder that may be a whole download is used as it is: many models have only some of these files.
+    """
     hub = _package("huggingface_hub")
     try:
         hub.snapshot_download(model, revision=folder.name, allow_patterns=list(_FILES))
@@ -156,10 +160,20 @@ def _complete(model: str, folder: Path) -> None:
                 if getattr(error.response, "status_code", None) != 404:
                     raise
     except Exception as error:  # includes the errors of its HTTP library
-        raise OSError(
+        problem = (
             f"the model {model!r} may be only partly in the cache, and its other files can't be downloaded from "
             f"Hugging Face: load it once with a network. To use the files as they are, give the folder {folder}"
-        ) from error
+        )
+        if needs_pooling and _lacks_settings(folder):
+            raise OSError(problem) from error
+        logging.getLogger("weaviate").warning(problem)
+
+
+def _lacks_settings(folder: Path) -> bool:
+    """Return True if a folder has no settings at all, or lacks those of a pooling that `modules.json` lists."""
+    has_pooling = any(each.get("path") == "1_Pooling" for each in _settings(folder / "modules.json"))
+    expected = ["1_Pooling/config.json"] if has_pooling else _SETTINGS
+    return not any((folder / name).is_file() for name in expected)
 
 
 def _weights(folder: Path) -> Path | None:
