@@ -288,8 +288,16 @@ def _add_certificate(context: ssl.SSLContext, cert: tuple[str, ...]) -> None:
         _load_certificate(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT), *cert)  # a failure would damage the user's context
     except ValueError as error:
         Warnings.certificate_unused(error)
-    else:
-        _load_certificate(context, *cert)
+        return
+    # A context can't be copied. With a second certificate in it, one client would log in as the other.
+    path = os.path.abspath(cert[0])  # noqa: PTH100 - no pathlib for this
+    first = vars(context).setdefault("_weaviate_certificate", path)
+    if first != path:
+        raise ValueError(
+            f"can't use the client certificate {path}, because another client has loaded {first} into the SSLContext "
+            "of verify: create a context for each certificate"
+        )
+    _load_certificate(context, *cert)
 
 
 def _load_certificate(context: ssl.SSLContext, certificate: str, key: str | None = None, password: str = "") -> None:

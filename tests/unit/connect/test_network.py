@@ -515,6 +515,16 @@ def test_a_client_certificate_beside_a_context(serve, get):
     assert get(serve(ask_client=True), ssl.create_default_context(cafile=AUTHORITY), CLIENT) == [1]
 
 
+def test_clients_share_a_context_only_if_they_have_the_same_certificate(serve, get):
+    server, context = serve(ask_client=True), ssl.create_default_context(cafile=AUTHORITY)
+    get(server, context, CLIENT)
+
+    with pytest.raises(ValueError, match="create a context for each certificate"):
+        get(server, context, CERTIFICATES / "server.pem")
+
+    assert get(server, context, CLIENT) == [1]
+
+
 def test_a_context_keeps_its_certificate_if_cert_can_t_be_loaded(serve, get):
     context = ssl.create_default_context(cafile=AUTHORITY)
     context.load_cert_chain(CLIENT)
