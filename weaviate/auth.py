@@ -50,9 +50,12 @@ class AuthBearerToken:
     expires_in: int = 60
     refresh_token: str | None = field(default=None, repr=False)
 
-    if TYPE_CHECKING:
-
-        def __init__(self, access_token: Secret, expires_in: int = ..., refresh_token: str | None = ...) -> None: ...
+    def __init__(self, access_token: Secret, expires_in: int = 60, refresh_token: str | None = None) -> None:
+        self.access_token = access_token
+        self.expires_in = expires_in
+        self.refresh_token = refresh_token
+        del access_token, refresh_token  # the traceback of a failed check would show them
+        self.__post_init__()
 
     def __post_init__(self) -> None:
         if callable(self.access_token) and self.refresh_token is not None:

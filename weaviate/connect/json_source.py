@@ -10,6 +10,7 @@ from urllib.parse import quote, urljoin, urlsplit, urlunsplit
 
 from weaviate._core.arguments import path_text, type_name
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.tracebacks import HiddenSecrets
 from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.types import is_mapping, is_object
 
@@ -34,7 +35,8 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):
         source = _without_secrets(value)
-        response = fetch(value, Deadline(10, 60, clock() + 60, clock, extension=0))
+        with HiddenSecrets():
+            response = fetch(value, Deadline(10, 60, clock() + 60, clock, extension=0))
         if response.status_code != 200:
             raise ValueError(f"{argument}: {source} responded with status {response.status_code}")
         content = response.content

@@ -27,6 +27,7 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive, respond
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.server_apis import ServerApis, credential_in
+from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import Request, Response, Timeouts
 from weaviate.exceptions import (
     GraphQLRequiredError,
@@ -220,6 +221,7 @@ class Gateway:
         except ResponseCannotBeDecodedException as error:
             status, message = 502, str(error)
         except Exception as error:
+            hide_secrets(error)
             logging.getLogger("weaviate").exception("the gateway failed at %s %s", request.method, request.template)
             status, message = 500, f"this is a bug of the gateway, please report it: {type(error).__name__}: {error}"
         return _for_browsers(_error(status, message), self._callers.find(request))

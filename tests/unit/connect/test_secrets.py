@@ -6,6 +6,7 @@ import inspect
 import json
 import traceback
 from contextlib import ExitStack
+from contextvars import ContextVar
 
 import httpx2
 import pytest
@@ -15,6 +16,7 @@ from tests.support.loopback import CERTIFICATES, Loopback, raw, reset, respond, 
 from tests.support.tools import run_python
 from tests.support.web_servers import free_port
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
+from weaviate.gateway import GatewayApp
 
 SECRET = "s3cr3t-t0k3n"
 SPELLINGS = SECRET, base64.b64encode(f"jo:{SECRET}".encode()).decode()
@@ -186,6 +188,62 @@ def test_an_invalid_argument(error_of, server_that, mistake):
     kinds = TypeError, ValueError, AuthenticationFailedException
 
     assert leaks(error_of(server_that(respond()).url, kind=kinds, **mistake)) == []
+
+
+@pytest.mark.parametrize("arguments", [(SECRET, "60"), (lambda: SECRET, 60, SECRET)])
+def test_an_invalid_bearer_token(arguments):
+    with pytest.raises((TypeError, ValueError)) as caught:
+        weaviate.AuthBearerToken(*arguments)
+
+    assert leaks(caught.value) == []
+
+
+def test_a_document_whose_url_redirects_to_a_signed_one(error_of, server_that):
+    url = server_that(reset, document=respond(status=302, headers=[f"location: /file?signature={SECRET}"])).url
+
+    assert leaks(error_of(url, call=lambda client: client.schema.create(f"{url}/document"))) == []
+
+
+def test_a_batch_whose_function_fails_when_it_renews_a_key(error_of, server_that):
+    def key():
+        if any("batch" in exchange.line.lower() for exchange in server.exchanges):
+            raise OSError("the vault is closed")
+        return SECRET
+
+    server = server_that(FAILURES["401"])
+
+    assert leaks(error_of(server.url, weaviate.AuthApiKey(key), send_batch)) == []
+
+
+def test_a_batch_that_is_interrupted_while_it_asks_for_a_callers_key(error_of, server_that):
+    callers_key = ContextVar("callers_key", default=None)
+
+    class Interrupt(BaseException):
+        pass
+
+    def key():
+        if callers_key.get():
+            raise Interrupt
+        return "key"
+
+    def call(client):
+        callers_key.set(SECRET)
+        return send_batch(client)
+
+    assert leaks(error_of(server_that(respond()).url, weaviate.AuthApiKey(key), call, kind=Interrupt)) == []
+
+
+@pytest.mark.parametrize("path", ["/v1/objects", "/v1/graphql"])
+def test_a_bug_that_the_gateway_logs(server_that, path, monkeypatch, caplog):
+    async def ask(app):
+        async with httpx2.AsyncClient(transport=httpx2.ASGITransport(app)) as http:
+            await http.post(f"http://gateway.test{path}?access_token={SECRET}", json={"query": "{}"}, headers=HEADERS)
+
+    monkeypatch.setattr("weaviate.connect.async_http.AsyncHttpTransport.send", lambda *_: 1 / 0)
+
+    asyncio.run(ask(GatewayApp(server_that(reset).url)))
+
+    assert leaks(caplog.records[-1].exc_info[1]) == []
 
 
 @pytest.mark.parametrize("credentials", CREDENTIALS)

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import threading
 import time
+import traceback
 from pathlib import Path
 
 import pytest
@@ -415,3 +416,15 @@ def test_the_steps_of_a_start_can_be_called_as_in_v3(binary, options):
     assert Path(options.persistence_data_path).is_dir()
     assert database.is_listening()
     database.stop()
+
+
+@runs_embedded_server
+def test_a_failed_start_has_no_key_of_a_provider_in_its_frames(binary, options, tmp_path, monkeypatch):
+    options.additional_env_vars = {"OPENAI_APIKEY": "s3cr3t"}
+    monkeypatch.setattr(sys, "executable", str(tmp_path / "missing"))
+
+    with pytest.raises(WeaviateStartUpError) as caught:
+        weaviate.Client(embedded_options=options)
+
+    frames = traceback.walk_tb(caught.value.__cause__.__traceback__)
+    assert [frame.f_code.co_name for frame, _ in frames if "s3cr3t" in repr(frame.f_locals)] == []
