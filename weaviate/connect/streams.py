@@ -5,13 +5,14 @@ from __future__ import annotations
 import math
 import ssl
 import time
+from socket import gaierror
 from ssl import SSLContext
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import httpcore2
 
 from weaviate.connect.pool import SMALL_REQUEST
-from weaviate.connect.transport import LARGE_BODY, WAKE_SECONDS
+from weaviate.connect.transport import LARGE_BODY, WAKE_SECONDS, shortest
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -21,6 +22,9 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 ArgumentT = TypeVar("ArgumentT")
+
+_NEXT_ADDRESS_SECONDS = 1.0
+"""The first wait for each address of a host. After this time, TCP too takes its first packet for lost."""
 
 _SLICE = 1024 * 1024
 """The size in bytes of the slices in which a large body is sent."""
@@ -39,9 +43,23 @@ class Backend(httpcore2.SyncBackend):
     def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _Stream:
         """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
         started = time.monotonic()
-        self.stream = _Stream(super().connect_tcp(host, port, self.exchange.connect_timeout()), self.exchange)
+        self.stream = _Stream(self._connect_to_any(host, port), self.exchange)
         self.exchange.round_trip = time.monotonic() - started
         return self.stream
+
+    def _connect_to_any(self, host: str, port: int) -> httpcore2.NetworkStream:
+        """Try each address of a host briefly, and then each for the rest of the timeout, unless that is short."""
+        timeout, started = self.exchange.connect_timeout(), time.monotonic()
+        if timeout is not None and timeout >= 3 * _NEXT_ADDRESS_SECONDS:
+            try:
+                return super().connect_tcp(host, port, _NEXT_ADDRESS_SECONDS)
+            except httpcore2.ConnectTimeout:
+                pass
+            except httpcore2.ConnectError as error:  # of the last address: an earlier one may have timed out
+                if isinstance(error.__cause__, gaierror) or time.monotonic() - started < _NEXT_ADDRESS_SECONDS:
+                    raise
+            timeout = shortest(timeout - _NEXT_ADDRESS_SECONDS, self.exchange.connect_timeout())
+        return super().connect_tcp(host, port, timeout)
 
     def close(self) -> None:
         """Close the stream."""

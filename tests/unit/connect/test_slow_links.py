@@ -96,16 +96,35 @@ def test_the_version_is_read_again_if_one_of_the_first_requests_fails(connect, f
 def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
     resolve = socket.getaddrinfo
 
-    def two_addresses(_host, *rest, **options):
-        return resolve("127.0.0.2", *rest, **options) + resolve("127.0.0.1", *rest, **options)
+    def four_addresses(_host, *rest, **options):
+        return 3 * resolve("127.0.0.2", *rest, **options) + resolve("127.0.0.1", *rest, **options)
 
     with Loopback(like_weaviate) as server, ExitStack() as sockets, monkeypatch.context() as patch:
         if first == "is silent":
             sockets.enter_context(socket.create_server(("127.0.0.2", server.port), backlog=0))
             sockets.enter_context(socket.create_connection(("127.0.0.2", server.port)))
-        patch.setattr(socket, "getaddrinfo", two_addresses)
+        patch.setattr(socket, "getaddrinfo", four_addresses)
 
         connect(f"http://localhost:{server.port}", KEY)
+
+    assert paths(server) == ["ready", "meta"]
+
+
+@pytest.mark.stress
+@pytest.mark.parametrize("last_error", [TimeoutError, ConnectionRefusedError])
+def test_an_address_that_needs_two_seconds_gets_them(last_error, monkeypatch):
+    connect = socket.create_connection
+
+    def connect_slowly(address, timeout, **options):
+        if timeout < 2:
+            time.sleep(timeout)
+            raise last_error  # that of the host's last address
+        return connect(address, timeout, **options)
+
+    with Loopback(like_weaviate) as server, monkeypatch.context() as patch:
+        patch.setattr(socket, "create_connection", connect_slowly)
+
+        blocking_client(server.url, KEY)
 
     assert paths(server) == ["ready", "meta"]
 
