@@ -28,10 +28,8 @@ WIDTH, MARGIN, CELL, ROW = 470, 16, 8.4, 21
 
 def ask(server, path, code, method, **params):
     """Open a program that ends with this code, and send a request about it."""
-    path.write_text(HEAD + code)
-    document = {"uri": path.as_uri(), "languageId": "python", "version": 1, "text": HEAD + code}
-    server.notify("textDocument/didOpen", {"textDocument": document})
-    return server.ask(f"textDocument/{method}", {"textDocument": {"uri": document["uri"]}, **params})["items"]
+    server.open(path, HEAD + code)
+    return server.ask(f"textDocument/{method}", {"textDocument": {"uri": path.as_uri()}, **params})["items"]
 
 
 def answers(folder):

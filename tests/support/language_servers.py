@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import time
 from contextlib import contextmanager
 
 from tests.support.paths import ROOT
@@ -13,6 +14,8 @@ SERVERS = {
     "ty": ["ty", "server"],
     "pyrefly": ["pyrefly", "lsp"],
 }
+CANCELED = {-32800, -32801, -32802}
+"""The codes with which a server gives up a request while it loads files. Editors then ask again."""
 
 
 class LanguageServer:
@@ -27,7 +30,21 @@ class LanguageServer:
     def notify(self, method, params):
         self._send({"method": method, "params": params})
 
+    def open(self, path, text):
+        path.write_text(text)
+        document = {"uri": path.as_uri(), "languageId": "python", "version": 1, "text": text}
+        self.notify("textDocument/didOpen", {"textDocument": document})
+
     def ask(self, method, params):
+        for _ in range(100):
+            response = self._response(method, params)
+            if response.get("error", {}).get("code") not in CANCELED:
+                break
+            time.sleep(0.1)
+        assert "error" not in response, response
+        return response["result"]
+
+    def _response(self, method, params):
         self._number += 1
         number = self._number
         self._send({"id": number, "method": method, "params": params})
@@ -37,7 +54,7 @@ class LanguageServer:
                 items = (message.get("params") or {}).get("items", ())
                 self._send({"id": message["id"], "result": [{} for _ in items]})
             elif message.get("id") == number:
-                return message["result"]
+                return message
 
     def close(self):
         self._process.kill()
